@@ -41,6 +41,7 @@ PUBLIC: Final = {
     },
     "Train a policy": {
         "launcher.simulate.training:TeamEnv": "",
+        "launcher.simulate.training:VectorTeamEnv": "",
         "launcher.simulate.training:ParallelTeamEnv": "state",
         "agents.policies:LearnedPolicy": "",
         "agents.policies:Observer": "shape bounds site describe",

@@ -419,17 +419,34 @@ def map_scans() -> None:
     moved_hits.group(points, 0.1)
 
 
+def search_places() -> None:
+    """Update a search map."""
+    from planning.environment.places_in_view import sort_places
+    from planning.links.link_model import LinkModel
+    from planning.links.search_kernels import find_covered, find_least_times
+
+    rooms = _rooms()
+    find_covered(POINTS, POINTS, sort_places(POINTS, rooms.triangles), LinkModel(rooms).tables)
+    find_least_times(np.zeros((1, 1)), np.zeros((1, 1), dtype=np.int64), np.ones(1, dtype=np.bool_))
+
+
 def step_quickly() -> None:
     """Drive a robot of the fast world, and describe its surroundings."""
     from planning.links.link_model import LinkModel
     from planning.paths.geodesic import GeodesicMap
-    from planning.training.driving import KinematicRobots
+    from planning.training.driving import drive_teams
+    from planning.training.joining import find_joined, find_sight
     from planning.training.surroundings import observe_surroundings
 
     rooms = _rooms()
     geodesics = GeodesicMap(rooms.inflated(0.2))
-    KinematicRobots(geodesics, POINTS[:1], np.ones((1, 3))).drive(POINTS[1:2], 0.5, POINTS[2], np.zeros(1))
-    observe_surroundings(LinkModel(rooms), geodesics, 0.2, POINTS[:3], np.ones(1, dtype=np.bool_), 0.0)
+    members = np.array([POINTS[:3]])
+    robots = members[:, 1:2].copy()
+    drive_teams(
+        geodesics, np.ones((1, 3)), robots, np.zeros((1, 1, 2)), robots + 1.0, 0.5, POINTS[:1], np.zeros((1, 1))
+    )
+    find_joined(find_sight(members, rooms.triangles))
+    observe_surroundings(LinkModel(rooms), geodesics, 0.2, members, np.ones((1, 1), dtype=np.bool_), np.zeros(1))
 
 
 def _rooms() -> Environment:
@@ -453,7 +470,7 @@ PARTS: Final = {
     # for reading a map, which is all that the device of a real person does
     "maps": (_rooms,),
     # for a team whose relays stand at points
-    "mission": (look, find_ways, weigh_moves, time_sight, check_view, pass_walls, measure_paths),
+    "mission": (look, find_ways, weigh_moves, time_sight, check_view, pass_walls, measure_paths, search_places),
     # for such a team, if its robots steer themselves
     "steering": (roll_out_motions, stop_in_time),
     # for such a team, if it drives in the certified stages of the thesis

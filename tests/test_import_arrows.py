@@ -139,7 +139,7 @@ MAY_USE = {
     " agents/simulated agents/situation estimation/measurements planning/* protocol/messages",
     "launcher/simulate/fast_world": "agents agents/policies agents/simulated agents/tracking planning/*"
     " protocol/messages",
-    "launcher/simulate/training": "agents agents/policies",
+    "launcher/simulate/training": "agents agents/policies planning/training",
     "launcher/simulate/gazebo": "agents agents/hardware agents/simulated planning planning/environment"
     " protocol/messages agents/ros2",
     "launcher/simulate/rules": "agents agents/* protocol protocol/*",

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import itertools
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 import numpy as np
 from scipy.spatial import KDTree
@@ -20,9 +21,11 @@ from scipy.spatial import KDTree
 from agents.sensing.target_set import TargetSet
 from agents.tracking.constants import SEARCH
 from agents.tracking.samples import sample
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Floats, Ints
 from planning.environment import Environment
+from planning.environment.places_in_view import sort_places
 from planning.links.link_model import LinkModel
+from planning.links.search_kernels import find_covered, find_least_times
 from planning.paths.geodesic_table import GeodesicTable
 
 SOON_S = 0.1
@@ -56,13 +59,19 @@ class SearchMaps:
     """
 
     def __init__(self, environment: Environment | LinkModel, table: GeodesicTable, speed_m_s: float) -> None:
-        self._links = LinkModel.of(environment)
+        self._links = LinkModel.of(environment).without_routers
         self._table = table
         self._speed_m_s = speed_m_s
+        self._sorted = sort_places(table.places, self._links.sight.triangles)
         apart_m = (table.between + np.diag(np.full(len(table.places), np.inf))).min(axis=1, initial=np.inf)
-        self._between_s = np.maximum(0.0, table.between - apart_m) / speed_m_s
+        self._between_s = np.maximum(0.0, table.between - apart_m, order="C") / speed_m_s
         """(n, n): the walking time from position i to position j, minus the walking time from j to its nearest
         neighbour. The person is mostly between the sample positions, and so may arrive that much sooner."""
+
+    @cached_property
+    def _ranking(self) -> Ints:
+        """(n, n): row j lists the positions by their walking time to position j."""
+        return np.ascontiguousarray(self._between_s.T.argsort(axis=1))
 
     @property
     def places(self) -> Floats:
@@ -105,7 +114,8 @@ class SearchMaps:
 
         Complexity: O(k n) lines of sight and O(n²).
         """
-        seen = self._sees(eyes, self._table.places)
+        starts = np.array(eyes, dtype=np.float64, order="C").reshape(-1, 2)
+        seen = find_covered(starts, self.places, self._sorted, self._links.tables)
         since_s = known.since_s
 
         # The person hides somewhere, perhaps between two positions. If they cannot have reached any hidden position
@@ -116,7 +126,7 @@ class SearchMaps:
 
         # From the hiding places, the person can walk back to every position.
         hiding = ~seen & (since_s <= now_s)
-        back_s = now_s + self._between_s[hiding].min(axis=0, initial=np.inf)
+        back_s = now_s + find_least_times(self._between_s, self._ranking, hiding)
         later_s = np.maximum(back_s, np.nextafter(now_s, np.inf))
         seen_s = np.where(seen, now_s, known.seen_s)
         return SearchMap(known.begun_s, np.where(seen, later_s, np.minimum(since_s, back_s)), eyes, seen_s)
@@ -142,7 +152,7 @@ class SearchMaps:
         feasible set count too. A sample is left out if it was in sight, or if the map shows that the person cannot be
         there yet.
         """
-        places = self._table.places[known.since_s <= now_s]
+        places = self._table.places.compress(known.since_s <= now_s, axis=0)
         if target is None:
             return places
         samples = np.array(target.samples)

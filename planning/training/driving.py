@@ -21,35 +21,54 @@ TICK_S: Final = 0.1
 """Greatest time between two changes of a robot's speed and heading."""
 
 
-class KinematicRobots:
-    """The state of k robots, which begin at rest and face along the x axis. Positions are metres in the map frame.
+def drive_teams(
+    geodesics: GeodesicMap,
+    limits: Floats,
+    positions: Floats,
+    motions: Floats,
+    goals: Floats,
+    duration_s: float,
+    persons: Floats,
+    keeps_m: Floats,
+) -> Floats:
+    """Drive b teams of k robots towards their goals for some time. Returns the metres (b,) that each team has driven.
+
+    The teams have the same map and limits, and never meet. Positions are metres in the map frame.
 
     Args:
         geodesics: shortest paths of the robots' centres.
-        starts: (k, 2): positions in the free space of ``geodesics``.
         limits: (k, 3): each robot's top speed in m/s, acceleration in m/s², and turning rate in rad/s. The last two may
             be infinite.
-
-    Attributes:
-        positions: (k, 2): where the robots are. :meth:`drive` changes this array in place.
+        positions: (b, k, 2): where the robots are, in the free space of ``geodesics``. It is changed in place.
+        motions: (b, k, 2): their speeds in m/s and headings in radians. It is changed in place.
+        goals: (b, k, 2), in free space.
+        duration_s: the time for which they drive.
+        persons: (b, 2): where each team's person is.
+        keeps_m: (b, k): a robot stops if it would come nearer to the person than this.
     """
+    tables = geodesics.environment.triangles, geodesics.paths
+    driven_m: Floats = _drive_each(positions, motions, limits, goals, duration_s, persons, keeps_m, *tables)
+    return driven_m
 
-    def __init__(self, geodesics: GeodesicMap, starts: Floats, limits: Floats) -> None:
-        self.positions = np.array(starts, dtype=np.float64)
-        self._motions = np.zeros((len(starts), 2))
-        """The speed and the heading of each robot."""
-        self._limits = limits
-        self._tables = geodesics.environment.triangles, geodesics.paths
 
-    def drive(self, goals: Floats, duration_s: float, person: Floats, keeps_m: Floats) -> float:
-        """Drive towards goals (k, 2) in free space for some time. Returns the metres that all robots have driven.
-
-        A robot stops if it would come nearer to the position ``person`` (2,) than its entry of ``keeps_m`` (k,).
-        """
-        driven_m: float = _drive(
-            self.positions, self._motions, self._limits, goals, duration_s, person, keeps_m, *self._tables
+@kernel
+def _drive_each(
+    positions: Floats,
+    motions: Floats,
+    limits: Floats,
+    goals: Floats,
+    duration_s: float,
+    persons: Floats,
+    keeps_m: Floats,
+    triangles: Triangulation,
+    paths: CornerPaths,
+) -> Floats:
+    driven_m = np.empty(len(positions))
+    for i in range(len(positions)):
+        driven_m[i] = _drive(
+            positions[i], motions[i], limits, goals[i], duration_s, persons[i], keeps_m[i], triangles, paths
         )
-        return driven_m
+    return driven_m
 
 
 @kernel
@@ -64,6 +83,7 @@ def _drive(
     triangles: Triangulation,
     paths: CornerPaths,
 ) -> float:
+    """Drive one team. All rules of the robots' motion are here."""
     ticks = math.ceil(duration_s / TICK_S - 1e-9)
     tick_s = duration_s / max(ticks, 1)
     driven_m = 0.0

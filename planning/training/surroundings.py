@@ -16,7 +16,8 @@ from planning.arrays import Bools, Float32s, Floats, Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.ray_cast import cast_among
 from planning.environment.triangulation import Triangulation
-from planning.kernel import kernel
+from planning.kernel import borrowing, kernel
+from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.links.link_model import LinkModel
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import GeodesicMap, find_bends
@@ -80,35 +81,48 @@ def split_observations(observations: Float32s) -> Observations:
 
 
 def observe_surroundings(
-    links: LinkModel, geodesics: GeodesicMap, radius_m: float, members: Floats, is_heard: Bools, range_age_s: float
+    links: LinkModel, geodesics: GeodesicMap, radius_m: float, members: Floats, is_heard: Bools, range_ages_s: Floats
 ) -> Float32s:
-    """The observations (k, :data:`FEATURES`) of k robots on one floor.
+    """The observations (b, k, :data:`FEATURES`) of b teams of k robots on one floor.
 
     Args:
         links: tells which positions are linked. Its map has the walls.
         geodesics: shortest paths of the robots' centres.
         radius_m: the distance that a probe keeps from the wall in its direction.
-        members: (k + 2, 2), metres, map frame: the base station, the robots, and the person.
-        is_heard: (k,): whether the leader hears each robot. A robot that is not heard does not count as a relay.
-        range_age_s: the time since the last range to the person.
+        members: (b, k + 2, 2), metres, map frame: the base station, the robots, and the person.
+        is_heard: (b, k): whether the leader hears each robot. A robot that is not heard does not count as a relay.
+        range_ages_s: (b,): the time since the last range to the person.
 
-    Complexity: O(k²) links and O(k) shortest paths, and O(k w) for w walls.
+    Complexity: for each team, O(k²) links and O(k) shortest paths, and O(k w) for w walls.
     """
-    seen = pulled_inside(links.sight, members)
-    free_m, probes = _cast_probes(seen[1:-1], links.sight.walls.reshape(-1, 4), radius_m)
-    linked = np.ascontiguousarray(links.linked(seen, np.concatenate([seen[:1], probes])).T)
+    seen = pulled_inside(links.sight, members).reshape(members.shape)
+    free_m, linked = _probe(seen, is_heard, radius_m, links.sight.walls.reshape(-1, 4), links.tables)
 
-    standing = pulled_inside(geodesics.environment, members)
+    standing = pulled_inside(geodesics.environment, members).reshape(members.shape)
+    observations = np.zeros((*is_heard.shape, FEATURES), dtype=np.float32)
     tables = geodesics.environment.triangles, geodesics.paths
-    observations: Float32s = _describe(standing, is_heard, linked, free_m, range_age_s, *tables)
+    _describe_each(observations, standing, is_heard, linked, free_m, range_ages_s, *tables)
     return observations
 
 
 @kernel
-def _cast_probes(robots: Floats, walls: Floats, radius_m: float) -> tuple[Floats, Floats]:
-    """The free distances (k, 1 + RAYS) around the robots, and their probes (k · (1 + RAYS), 2)."""
-    free_m = np.zeros((len(robots), 1 + RAYS))
-    probes = np.empty((len(robots) * (1 + RAYS), 2))
+def _probe(members: Floats, is_heard: Bools, radius_m: float, walls: Floats, links: LinkTables) -> tuple[Floats, Bools]:
+    """The free distances (b, k, 1 + RAYS) around the robots, and each team's links for :func:`_describe`."""
+    teams, robots = is_heard.shape
+    free_m = np.zeros((teams, robots, 1 + RAYS))
+    linked = np.zeros((teams, 1 + robots * (1 + RAYS), robots + 2), dtype=np.bool_)
+    ends = np.empty((linked.shape[1], 2))
+
+    for i in range(teams):
+        ends[0, 0], ends[0, 1] = members[i, 0, 0], members[i, 0, 1]
+        _cast_probes(free_m[i], ends[1:], members[i, 1:-1], walls, radius_m)
+        _link_probes(linked[i], ends, members[i], is_heard[i], links)
+    return free_m, linked
+
+
+@kernel
+def _cast_probes(free_m: Floats, probes: Floats, robots: Floats, walls: Floats, radius_m: float) -> None:
+    """Fill in the free distances (k, 1 + RAYS) around the robots, and their probes (k · (1 + RAYS), 2)."""
     for row in range(len(robots)):
         x, y = robots[row, 0], robots[row, 1]
         walls_m = cast_among(x, y, 0.0, RAYS, SCALE_M + radius_m, walls, np.empty((0, 3)), np.zeros(RAYS))
@@ -119,11 +133,44 @@ def _cast_probes(robots: Floats, walls: Floats, radius_m: float) -> tuple[Floats
             angle_rad = (probe - 1) * 2.0 * math.pi / RAYS
             probes[row * (1 + RAYS) + probe, 0] = x + away_m * math.cos(angle_rad)
             probes[row * (1 + RAYS) + probe, 1] = y + away_m * math.sin(angle_rad)
-    return free_m, probes
+
+
+@borrowing
+@kernel
+def _link_probes(linked: Bools, ends: Floats, members: Floats, is_heard: Bools, links: LinkTables) -> None:
+    """Fill in the links of the members to the base station and the probes, which are the ``ends``.
+
+    No observation needs the links of a robot that is not heard, or those of a robot to its own probes.
+    """
+    for member in range(len(members)):
+        if 0 < member <= len(is_heard) and not is_heard[member - 1]:
+            continue
+
+        x, y = members[member, 0], members[member, 1]
+        located = locate(x, y, links)
+        for end in range(len(ends)):
+            if not _row_of(member) <= end < _row_of(member + 1):
+                linked[end, member] = linked_from(located, x, y, ends[end, 0], ends[end, 1], links)
+
+
+@kernel
+def _describe_each(
+    found: Float32s,
+    members: Floats,
+    is_heard: Bools,
+    linked: Bools,
+    free_m: Floats,
+    range_ages_s: Floats,
+    triangles: Triangulation,
+    paths: CornerPaths,
+) -> None:
+    for i in range(len(found)):
+        _describe(found[i], members[i], is_heard[i], linked[i], free_m[i], range_ages_s[i], triangles, paths)
 
 
 @kernel
 def _describe(
+    found: Float32s,
     members: Floats,
     is_heard: Bools,
     linked: Bools,
@@ -131,10 +178,9 @@ def _describe(
     range_age_s: float,
     triangles: Triangulation,
     paths: CornerPaths,
-) -> Float32s:
-    """Build the observations. ``linked`` has a row for the base station and each probe, and a column per member."""
+) -> None:
+    """Fill in one team's rows. ``linked`` has a row for the base station and each probe, and a column per member."""
     robots = len(is_heard)
-    found = np.zeros((robots, FEATURES), dtype=np.float32)
     to_person_m = np.empty(robots)
 
     for row in range(robots):
@@ -163,7 +209,6 @@ def _describe(
             _describe_offset(found[row, first + 1 :], members[1 + row], members[1 + other])
             found[row, first + 3] = is_heard[other] and linked[_row_of(1 + row), 1 + other]
             found[row, first + 4] = to_person_m[other] < to_person_m[row]
-    return found
 
 
 @kernel

@@ -8,7 +8,7 @@ from typing import Any
 
 import networkx as nx
 
-from agents.policies.learned.observer import Observer
+from agents.policies.learned.observer import Observer, find_goals, read_actions
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Posts, Situation
 from protocol.messages import ChainReason, Placement, Plan, Point
@@ -52,7 +52,10 @@ class LearnedPolicy:
         else:
             actions = self._act(observations)
 
-        found = zip(self._observer.robots, self._observer.find_goals(situation, actions).tolist(), strict=True)
+        names = self._observer.robots
+        positions = [situation.robots.get(name, self._site.base) for name in names]
+        wanted = find_goals(self._site, positions, read_actions(actions, (len(names), 2)))
+        found = zip(names, wanted.tolist(), strict=True)
         goals = {name: (x, y) for name, (x, y) in found if name in situation.robots}
 
         relays = self._find_relays(goals, situation.agent)

@@ -50,12 +50,13 @@ class Observer:
         situation has no request, no forecast ways, and no previous plan or relays.
         """
         site = self.site
-        members = np.array([site.base, *(situation.robots[name] for name in robots), situation.agent])
-        is_heard = np.array([name not in situation.unheard for name in robots], dtype=np.bool_)
+        members = np.array([[site.base, *(situation.robots[name] for name in robots), situation.agent]], dtype=float)
+        is_heard = np.array([[name not in situation.unheard for name in robots]])
+        ages_s = np.array([situation.range_age_s], dtype=float)
 
         links = situation.links or site.roadmap.links
-        radius_m = site.placements.radius_m
-        return observe_surroundings(links, site.geodesics, radius_m, members, is_heard, situation.range_age_s)
+        found = observe_surroundings(links, site.geodesics, site.placements.radius_m, members, is_heard, ages_s)
+        return found.reshape(len(robots), FEATURES)
 
     def observe(self, situation: Situation) -> Float32s:
         """The observations (k, ...) of the whole team. A robot that takes no part in the plan has a row of zeros.
@@ -83,16 +84,25 @@ class Observer:
         observations[rows] = found
         return observations
 
-    def find_goals(self, situation: Situation, actions: ArrayLike) -> Floats:
-        """The goals (k, 2), metres, map frame, of actions (k, 2). A goal in a wall moves to the nearest free position.
 
-        Raises:
-            ValueError: the actions have another shape, or are not finite.
-        """
-        offsets = np.asarray(actions, dtype=np.float64)
-        if offsets.shape != (len(self.robots), 2) or not np.isfinite(offsets).all():
-            what = "are not finite" if offsets.shape == (len(self.robots), 2) else f"have the shape {offsets.shape}"
-            raise ValueError(f"the actions {what}; give two numbers from -1 to 1 for each of {len(self.robots)} robots")
+def read_actions(actions: ArrayLike, shape: tuple[int, ...]) -> Floats:
+    """The actions as a new array of the ``shape``, which is (k, 2) for one team and (b, k, 2) for b teams.
 
-        positions = [situation.robots.get(name, self.site.base) for name in self.robots]
-        return pulled_inside(self.site.geodesics.environment, positions + ACTION_M * offsets.clip(-1.0, 1.0))
+    Raises:
+        ValueError: the actions have another shape, or are not finite.
+    """
+    found = np.array(actions, dtype=np.float64)
+    if found.shape != shape or not np.isfinite(found).all():
+        what = "are not finite" if found.shape == shape else f"have the shape {found.shape}"
+        episodes = f" in each of {shape[0]} episodes" if len(shape) > 2 else ""
+        raise ValueError(f"the actions {what}; give two numbers from -1 to 1 for each of {shape[-2]} robots{episodes}")
+    return found
+
+
+def find_goals(site: Site, positions: ArrayLike, actions: Floats) -> Floats:
+    """The goals of robots at some positions. A goal in a wall moves to the nearest free position.
+
+    All three have the same shape (..., 2). Positions and goals are metres in the map frame.
+    """
+    wanted = np.add(positions, ACTION_M * actions.clip(-1.0, 1.0))
+    return pulled_inside(site.geodesics.environment, wanted).reshape(actions.shape)

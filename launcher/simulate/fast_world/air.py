@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import numpy as np
@@ -10,6 +11,7 @@ from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.radio.coverage import LEAST_SHARE, LIVE_SHARE, Coverage
 from planning.radio.radio_model import RadioModel
+from planning.training.joining import find_joined, find_sight
 
 
 class Connections(NamedTuple):
@@ -27,60 +29,51 @@ class Connections(NamedTuple):
 
 
 class Air:
-    """The true radio of one mission.
+    """The true radio of one floor.
 
     Args:
         radio: the radio as it truly is.
-        coverage: the delivery of that radio, with the mission's shadowing.
         floor: the true floor.
     """
 
-    def __init__(self, radio: RadioModel, coverage: Coverage, floor: Environment) -> None:
+    def __init__(self, radio: RadioModel, floor: Environment) -> None:
         self._radio = radio
-        self._coverage = coverage
         self._floor = floor
 
-    def connect(self, members: Floats, heading_rad: float) -> Connections:
-        """The connections of the members (n, 2), metres, map frame, given the direction that the person faces."""
+    def connect(
+        self, members: Floats, coverages: Sequence[Coverage], headings_rad: Sequence[float]
+    ) -> list[Connections]:
+        """The connections in each of b missions.
+
+        Args:
+            members: (b, n, 2), metres, map frame.
+            coverages: the delivery of the radio, with each mission's shadowing.
+            headings_rad: the direction that each person faces.
+        """
         radio = self._radio
-        sees = linked = self._floor.visibility_matrix(members)
+        sees = linked = find_sight(members, self._floor.triangles)
         if radio.max_link_m is not None:
-            linked = sees & (np.hypot(*(members[:, None] - members).T) <= radio.max_link_m)
+            arms = members[:, :, None] - members[:, None]
+            linked = sees & (np.hypot(arms[..., 0], arms[..., 1]) <= radio.max_link_m)
 
         carries = None
         if radio.model == "path-loss":
-            shares = self._measure_shares(members, heading_rad)
+            shares = np.array([*map(_measure_shares, members, coverages, headings_rad)])
             carries = shares >= LIVE_SHARE
             linked = carries if radio.links == "radio" else linked & (shares >= LEAST_SHARE)
 
-        is_heard = has_route = _join(linked)
+        is_heard = has_route = find_joined(linked)
         if radio.model == "ideal":
-            is_heard = [True] * len(members)
+            is_heard = np.ones(has_route.shape, dtype=np.bool_)
         elif carries is not None:
-            is_heard = _join(carries)
-        return Connections(linked, has_route, is_heard, sees[-1].tolist())
-
-    def _measure_shares(self, members: Floats, heading_rad: float) -> Floats:
-        """The share of packets that arrive between each two members: (n, n)."""
-        rows, columns = np.triu_indices(len(members), 1)
-        coverage = self._coverage.facing({(members.item(-2), members.item(-1)): heading_rad})
-        shares = np.zeros((len(members), len(members)))
-        shares[rows, columns] = shares[columns, rows] = coverage.direct_shares(members[rows], members[columns])
-        return shares
+            is_heard = find_joined(carries)
+        return [*map(Connections, linked, has_route.tolist(), is_heard.tolist(), sees[:, -1].tolist())]
 
 
-def _join(linked: Bools) -> list[bool]:
-    """Return which members the links (n, n) join to the first member.
-
-    The last member is the person, and relays nothing.
-    """
-    rows = linked.tolist()
-    is_joined = [True] + [False] * (len(rows) - 1)
-    relays = [0]
-    for relay in relays:
-        for other, is_linked in enumerate(rows[relay]):
-            if is_linked and not is_joined[other]:
-                is_joined[other] = True
-                if other < len(rows) - 1:
-                    relays.append(other)
-    return is_joined
+def _measure_shares(members: Floats, coverage: Coverage, heading_rad: float) -> Floats:
+    """The share of packets that arrive between each two of the members (n, 2): (n, n)."""
+    rows, columns = np.triu_indices(len(members), 1)
+    coverage = coverage.facing({(members.item(-2), members.item(-1)): heading_rad})
+    shares = np.zeros((len(members), len(members)))
+    shares[rows, columns] = shares[columns, rows] = coverage.direct_shares(members[rows], members[columns])
+    return shares

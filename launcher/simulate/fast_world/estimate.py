@@ -9,6 +9,7 @@ the person may hide, by the leader's search map. The whole simulation does the s
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from typing import Final
 
 import numpy as np
@@ -52,19 +53,19 @@ class ModelledEstimate:
         self._searched: SearchMap | None = None
         self._looked_s = -math.inf
 
-    def measure(self, radios: Floats, is_in_sight: bool, person: Point, now_s: float) -> None:
+    def measure(self, radios: Sequence[Sequence[float]], is_in_sight: bool, person: Point, now_s: float) -> None:
         """Take one range from each of some radios (n, 2), n ≥ 1.
 
         ``is_in_sight`` says whether the first radio sees the person.
         """
         x, y = person if now_s == 0.0 and is_in_sight else self.position  # a mission begins with a known position
         errors_m = self._chance.uniform(*self._errors_m, len(radios)).tolist()
-        for (radio_x, radio_y), error_m in zip(radios.tolist(), errors_m, strict=True):
+        for (radio_x, radio_y), error_m in zip(radios, errors_m, strict=True):
             range_m = max(math.hypot(person[0] - radio_x, person[1] - radio_y) + error_m, 0.0)
             stretch = range_m / max(math.hypot(x - radio_x, y - radio_y), 1e-9)
             x, y = radio_x + stretch * (x - radio_x), radio_y + stretch * (y - radio_y)
 
-        radio = radios.item(0), radios.item(1)
+        radio = radios[0][0], radios[0][1]
         for _ in range(HALVINGS if is_in_sight else 0):
             if self._roadmap.world.free.sees(radio, (x, y)):
                 break
@@ -74,7 +75,7 @@ class ModelledEstimate:
         self.ranged_s = now_s
         self._searched = None
 
-    def miss(self, radios: Floats, now_s: float) -> None:
+    def miss(self, radios: Sequence[Sequence[float]], now_s: float) -> None:
         """Note that none of the radios (n, 2) gets a range."""
         if now_s < max(self.ranged_s + SEARCH.silent_s, self._looked_s + SEARCH_PERIOD_S):
             return
@@ -84,12 +85,14 @@ class ModelledEstimate:
             paths = self._roadmap.destinations.geodesics
             was_at = [] if self.ranged_s == -math.inf else [paths.nearest(self.position)]
             self._searched = maps.begin(np.reshape(was_at, (-1, 2)), max(self.ranged_s, 0.0))
-        self._searched = maps.look(self._searched, radios, now_s)
+        self._searched = maps.look(self._searched, np.array(radios).reshape(-1, 2), now_s)
         self._looked_s = now_s
 
         if len(hiding := maps.hiding_places(self._searched, None, now_s)):
-            middle = 0.5 * (hiding.min(axis=0) + hiding.max(axis=0))
-            self._move_to(hiding[np.square(hiding - middle).sum(axis=1).argmin()])
+            xs, ys = hiding.T
+            east_m = xs - 0.5 * (xs.min() + xs.max())
+            north_m = ys - 0.5 * (ys.min() + ys.max())
+            self._move_to(hiding[(east_m**2 + north_m**2).argmin()])
 
     def _move_to(self, position: Point | Floats) -> None:
         ((x, y),) = pulled_inside(self._sight, position).tolist()

@@ -1,8 +1,13 @@
-"""One mission in the fast world. It advances in steps of one planning period of the scenario."""
+"""Missions in the fast world. They advance in steps of one planning period of the scenario.
+
+Missions of one world can advance together, which calls each kernel once for all. One mission is a batch of one.
+"""
 
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
+from functools import partial
 from typing import Any, Final, NoReturn
 
 import numpy as np
@@ -19,7 +24,7 @@ from launcher.simulate.fast_world.starts import draw_start
 from launcher.simulate.fast_world.walker import Walker
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
-from planning.training.driving import KinematicRobots
+from planning.training.driving import drive_teams
 from planning.world.world import World
 from protocol.messages import Plan, Point
 
@@ -63,8 +68,12 @@ class FastWorld:
     Attributes:
         site: the site, as a policy gets it in the whole simulation.
         robots: the names of the k robots.
-        limits: (k, 3): the robots' limits, as :class:`~planning.training.driving.KinematicRobots` takes them.
+        limits: (k, 3): the robots' limits, as :func:`~planning.training.driving.drive_teams` takes them.
         walks: the shortest paths of the person.
+        air: the true radio.
+        step_s: the length of a step.
+        rows: the robots' rows among the members of a mission.
+        named_rows: the rows of the base station, the robots and the person, by their names.
     """
 
     def __init__(self, ready: Preparation) -> None:
@@ -72,6 +81,11 @@ class FastWorld:
         self.ready = ready
         self.site = Site.of(ready.casting.roadmap)
         self.robots = tuple(entry.name for entry in mission.robots)
+        self.named_rows = {name: row for row, name in enumerate((mission.base_station.name, *self.robots))}
+        self.named_rows[mission.tracked_agent.name] = -1
+        self.rows = slice(1, 1 + len(self.robots))
+        self.step_s = mission.planning_period_s
+        self.air = Air(ready.casting.truth.scenery.true_radio(mission.radio), ready.true_floor)
 
         limits = []
         for build in map(mission.build_of, self.robots):
@@ -97,6 +111,7 @@ class FastMission:
         time_s: the mission time.
         members: (n, 2): the true positions of the base station, the k robots, the placed routers and the person.
         connections: the links and routes of these members.
+        reported: (k, 2): where each robot was when the leader last heard it.
         driven_m: how far all robots have driven.
     """
 
@@ -110,27 +125,25 @@ class FastMission:
         self.world = world
         self.time_s = 0.0
         self.driven_m = 0.0
-        self._step_s = mission.planning_period_s
         self._person = person
         self._passes_walls = mission.ranging.simulated.through_walls or mission.ranging.simulated.model == "building"
         self._rangers = [0, *(1 + row for row, name in enumerate(world.robots) if roadmap.team.robots[name].ranges)]
-
-        truth = ready.casting.truth
-        self._air = Air(truth.scenery.true_radio(mission.radio), truth.coverage(mission), ready.true_floor)
+        self._coverage = ready.casting.truth.coverage(mission)
 
         starts = pulled_inside(world.site.geodesics.environment, [entry.start for entry in mission.robots])
         if draw_starts:
             starts, start = self._draw_starts(starts, start, np.random.default_rng([seed, 2]))
-        self._robots = KinematicRobots(world.site.geodesics, starts, world.limits)
-        self._rows = slice(1, 1 + len(starts))
         self._goals = starts
-        self._reported = dict(zip(world.robots, map(_point, starts), strict=True))
+        self._motions = np.zeros((len(starts), 2))
+        self.reported = starts
         self.members = np.array([world.site.base, *starts, *roadmap.briefing.radio.routers.values(), start])
 
         self.walker = Walker(person, start, seed, world.walks, ready.true_floor, self._list_team)
         self._heading_rad = 0.0
         self._announced = [start]
         self._estimate = ModelledEstimate(roadmap, np.random.default_rng([seed, 1]))
+
+        (self.connections,) = world.air.connect(self.members[None], [self._coverage], [self._heading_rad])
         self._sense()
 
     @property
@@ -141,28 +154,23 @@ class FastMission:
     @property
     def is_seen(self) -> bool:
         """Whether the base station or a robot has a line of sight to the person."""
-        return any(self.connections.sees_person[: self._rows.stop])
+        return any(self.connections.sees_person[: self.world.rows.stop])
 
-    @property
-    def positions(self) -> dict[str, Point]:
-        """The true positions of the base station, the robots and the person, by their names."""
-        mission = self.world.ready.mission
-        team = zip((mission.base_station.name, *self.world.robots), self._list_team(), strict=True)
-        return {**dict(team), mission.tracked_agent.name: _point(self.members[-1])}
+    def locate_person(self) -> tuple[Whereabouts, float]:
+        """Where the leader believes the person to be, and the age of that belief in seconds."""
+        if not self._person.announces:
+            return _OnlyPosition(self._estimate.position), self.time_s - self._estimate.ranged_s
+
+        whereabouts = announce(pulled_inside(self.world.site.environment, self._announced))
+        return whereabouts, 0.0 if self.connections.is_heard[-1] else math.inf
 
     def situate(self, previous: Plan | None = None, notes: dict[Any, Any] | None = None) -> Situation:
         """Return the situation that a policy gets now."""
         is_heard = self.connections.is_heard
-        if self._person.announces:
-            whereabouts = announce(pulled_inside(self.world.site.environment, self._announced))
-            age_s = 0.0 if is_heard[-1] else math.inf
-        else:
-            whereabouts = _OnlyPosition(self._estimate.position)
-            age_s = self.time_s - self._estimate.ranged_s
-
+        whereabouts, age_s = self.locate_person()
         return Situation(
             whereabouts,
-            dict(self._reported),
+            {name: (x, y) for name, (x, y) in zip(self.world.robots, self.reported.tolist(), strict=True)},
             previous,
             notes={} if notes is None else notes,
             time_s=self.time_s,
@@ -173,64 +181,93 @@ class FastMission:
 
     def step(self, goals: Floats) -> None:
         """Advance by one step, with new goals (k, 2) in free space. A robot that is cut off keeps its goal."""
-        connections = self.connections
-        keeps_m = np.multiply(connections.sees_person[self._rows], KEEPS_M)
-        late_s = min(LATE_S, self._step_s)
+        self.step_all([self], goals[None])
 
-        self.time_s += self._step_s
+    @staticmethod
+    def step_all(missions: Sequence[FastMission], goals: Floats) -> None:
+        """Advance b ≥ 1 missions of one world by one step, with their goals (b, k, 2). No mission affects another."""
+        world = missions[0].world
+        rows = world.rows
+        for one in missions:
+            one._walk()
+
+        members = np.array([one.members for one in missions])
+        motions = np.array([one._motions for one in missions])
+        old_goals = np.array([one._goals for one in missions])
+        is_heard = np.array([one.connections.is_heard[rows] for one in missions])
+        keeps_m = KEEPS_M * np.array([one.connections.sees_person[rows] for one in missions])
+
+        # The robots follow their old goals until the new ones arrive.
+        robots = members[:, rows].copy()
+        persons = members[:, -1].copy()
+        late_s = min(LATE_S, world.step_s)
+        goals = np.where(is_heard[:, :, None], goals, old_goals)
+        drive = partial(drive_teams, world.site.geodesics, world.limits, robots, motions)
+        before_m = drive(old_goals, late_s, persons, keeps_m).tolist()
+        after_m = drive(goals, world.step_s - late_s, persons, keeps_m).tolist()
+        members[:, rows] = robots
+
+        coverages = [one._coverage for one in missions]
+        connections = world.air.connect(members, coverages, [one._heading_rad for one in missions])
+        is_heard = np.array([one.is_heard[rows] for one in connections])
+        reported = np.where(is_heard[:, :, None], robots, [one.reported for one in missions])
+
+        for i, one in enumerate(missions):
+            one.members = members[i]
+            one.connections = connections[i]
+            one.reported = reported[i]
+            one.driven_m = one.driven_m + before_m[i] + after_m[i]
+            one._motions = motions[i]
+            one._goals = goals[i]
+            one._sense()
+
+    def _walk(self) -> None:
+        """Advance the time and the person by one step."""
+        self.time_s += self.world.step_s
         x, y = self.walker.position
         self.walker.walk_until(self.time_s)
         self.members[-1] = next_x, next_y = self.walker.position
         if (next_x, next_y) != (x, y):
             self._heading_rad = math.atan2(next_y - y, next_x - x)
 
-        self.driven_m += self._robots.drive(self._goals, late_s, self.members[-1], keeps_m)
-        self._goals = np.where(np.array(connections.is_heard[self._rows])[:, None], goals, self._goals)
-        self.driven_m += self._robots.drive(self._goals, self._step_s - late_s, self.members[-1], keeps_m)
-        self.members[self._rows] = self._robots.positions
-        self._sense()
-
     def _draw_starts(self, robots: Floats, person: Point, chance: np.random.Generator) -> tuple[Floats, Point]:
         """Drawn starts for the robots (k, 2) and the person. A member for which no draw fits keeps the given start."""
         site = self.world.site
+        air = self.world.air
         standing = np.array([site.base, *site.roadmap.briefing.radio.routers.values()])
         for stated in robots:
-            drawn = draw_start(site.geodesics.environment, standing, self._air, site.apart_m, chance)
+            drawn = draw_start(site.geodesics.environment, standing, air, self._coverage, site.apart_m, chance)
             standing = np.vstack([standing, stated if drawn is None else drawn])
 
         if not isinstance(self._person.behaviour, Replay):  # a recorded track has its own start
-            drawn = draw_start(self.world.walks.environment, standing, self._air, site.apart_m, chance)
+            drawn = draw_start(self.world.walks.environment, standing, air, self._coverage, site.apart_m, chance)
             person = person if drawn is None else _point(drawn)
         return standing[-len(robots) :], person
 
     def _sense(self) -> None:
-        """Find the true connections, and tell the leader what reaches it."""
-        self.connections = self._air.connect(self.members, self._heading_rad)
+        """Tell the leader what reaches it of the person."""
         is_heard = self.connections.is_heard
         sees_person = self.connections.sees_person
-        for row, (x, y) in enumerate(self._robots.positions.tolist()):
-            if is_heard[1 + row]:
-                self._reported[self.world.robots[row]] = x, y
-
         person = self.walker.position
         if self._person.announces:
             if is_heard[-1]:
                 self._announced = [person, *(self.walker.ahead if self._person.tells_route else ())]
             return
 
+        members = self.members.tolist()
         radios = [row for row in self._rangers if is_heard[row]]
         ranging = [row for row in radios if sees_person[row]]
         if self._passes_walls:
             hidden = (row for row in radios if not sees_person[row])
-            ranging += [row for row in hidden if math.dist(self.members[row], person) < THROUGH_WALLS_M]
+            ranging += [row for row in hidden if math.dist(members[row], person) < THROUGH_WALLS_M]
 
         if ranging:
-            self._estimate.measure(self.members[ranging], sees_person[ranging[0]], person, self.time_s)
+            self._estimate.measure([members[row] for row in ranging], sees_person[ranging[0]], person, self.time_s)
         else:
-            self._estimate.miss(self.members[radios], self.time_s)
+            self._estimate.miss([members[row] for row in radios], self.time_s)
 
     def _list_team(self) -> list[Point]:
-        return [*map(_point, self.members[: self._rows.stop])]
+        return [*map(_point, self.members[: self.world.rows.stop])]
 
 
 def _point(position: Floats) -> Point:

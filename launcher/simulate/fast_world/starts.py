@@ -14,6 +14,7 @@ from agents.simulated.person.drawing_places import draw_places
 from launcher.simulate.fast_world.air import Air
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.radio.coverage import Coverage
 
 ROUNDS: Final = 32
 """Greatest number of rounds in which positions are drawn for one member."""
@@ -23,14 +24,15 @@ DRAWS: Final = 64
 
 
 def draw_start(
-    free: Environment, standing: Floats, air: Air, apart_m: float, chance: np.random.Generator
+    free: Environment, standing: Floats, air: Air, coverage: Coverage, apart_m: float, chance: np.random.Generator
 ) -> Floats | None:
     """A position (2,) that is joined to the base station; None if no draw hits one. Metres, map frame.
 
     Args:
         free: where the member's centre can be.
         standing: (n, 2): the members that have their starts, the base station first.
-        air: the mission's true radio.
+        air: the true radio.
+        coverage: its delivery, with the mission's shadowing.
         apart_m: the least distance from those members.
         chance: draws the positions.
     """
@@ -40,7 +42,7 @@ def draw_start(
 
         place: Floats
         for place in places[nearest_m >= apart_m]:
-            connections = air.connect(np.vstack([standing, place]), heading_rad=0.0)
+            (connections,) = air.connect(np.vstack([standing, place])[None], [coverage], [0.0])
             if connections.has_route[-1] and connections.is_heard[-1]:
                 return place
     return None

@@ -10,12 +10,13 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from agents.mission_seed import seeded
-from agents.policies.learned.observer import Observer
+from agents.policies.learned.observer import Observer, find_goals, read_actions
 from agents.policies.site import Site
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.fast_world.mission import FastMission
 from launcher.simulate.training.stages import Stage
 from planning.arrays import Float32s, Floats
+from planning.training.surroundings import observe_surroundings
 
 
 class Episode:
@@ -31,6 +32,8 @@ class Episode:
         observations: (k, ...): what the k robots observe now.
     """
 
+    observations: Float32s
+
     def __init__(self, stage: Stage, seed: int, observer: Callable[[Site], Observer], draw_starts: bool) -> None:
         self._arguments = stage, seed, observer, draw_starts
         self._actions: list[Floats] = []
@@ -40,7 +43,7 @@ class Episode:
         self.mission = FastMission(stage.world, seed, draw_starts=draw_starts)
         with seeded(seed):
             self.observer = observer(stage.world.site)
-        self._observe()
+        self._observe_all([self])
 
     def __reduce__(self) -> tuple[Any, ...]:
         return Episode, self._arguments, self._actions
@@ -55,10 +58,24 @@ class Episode:
         Raises:
             ValueError: the actions have another shape, or are not finite.
         """
-        taken = np.array(actions, dtype=np.float64)
-        self.mission.step(self.observer.find_goals(self._situation, taken))
-        self._actions.append(taken)
-        self._observe()
+        self.step_all([self], read_actions(actions, (len(self._stage.world.robots), 2))[None])
+
+    @staticmethod
+    def step_all(episodes: Sequence[Episode], actions: Floats) -> None:
+        """Advance b episodes with the same kind of observer by one planning period, with finite actions (b, k, 2).
+
+        The episodes of each floor advance together. The caller must not change the actions later.
+        """
+        floors: dict[Stage, list[int]] = {}
+        for row, episode in enumerate(episodes):
+            floors.setdefault(episode._stage, []).append(row)
+            episode._actions.append(actions[row])
+
+        for stage, rows in floors.items():
+            missions = [episodes[row].mission for row in rows]
+            goals = find_goals(stage.world.site, [one.reported for one in missions], actions.take(rows, axis=0))
+            FastMission.step_all(missions, goals)
+            Episode._observe_all([episodes[row] for row in rows])
 
     @property
     def reward(self) -> float:
@@ -73,7 +90,9 @@ class Episode:
     def describe(self) -> dict[str, Any]:
         """The true state behind the reward. A policy never gets it."""
         mission = self.mission
-        has_route = mission.connections.has_route[1 : 1 + len(mission.world.robots)]
+        world = mission.world
+        has_route = mission.connections.has_route[world.rows]
+        members = mission.members.copy()
         return {
             "contact": mission.has_contact,
             "person_seen": mission.is_seen,
@@ -81,7 +100,7 @@ class Episode:
             "driven_m": mission.driven_m,
             "time_s": mission.time_s,
             "floor": self._stage.name,
-            "positions": mission.positions,
+            "positions": {name: members[row] for name, row in world.named_rows.items()},
         }
 
     def encode_truth(self) -> Float32s:
@@ -95,9 +114,16 @@ class Episode:
         offsets = (mission.members[rows] - mission.members[0]) / max(east - west, north - south)
         return np.column_stack([offsets, np.take(mission.connections.has_route, rows)]).astype(np.float32)
 
-    def _observe(self) -> None:
-        self._situation = self.mission.situate(notes=self._notes)
-        self.observations = self.observer.observe(self._situation)
+    @staticmethod
+    def _observe_all(episodes: Sequence[Episode]) -> None:
+        """Renew the observations of some episodes on one floor. A user's observer takes one situation at a time."""
+        if type(episodes[0].observer) is Observer:
+            all_observations = [*_observe_missions([one.mission for one in episodes])]
+        else:
+            all_observations = [one.observer.observe(one.mission.situate(notes=one._notes)) for one in episodes]
+
+        for episode, observations in zip(episodes, all_observations, strict=True):
+            episode.observations = observations
 
 
 class Episodes:
@@ -156,3 +182,18 @@ class Episodes:
 
         stage = self._stages[names.index(chosen["floor"])]
         return Episode(stage, int(chosen["seed"]), self._observer, chosen["draw_starts"])
+
+
+def _observe_missions(missions: Sequence[FastMission]) -> Float32s:
+    """The default observations (b, k, 91) of b missions of one world."""
+    world = missions[0].world
+    site = world.site
+    persons, ages_s = zip(*(one.locate_person() for one in missions), strict=True)
+
+    members = np.empty((len(missions), len(world.robots) + 2, 2))
+    members[:, 0] = site.base
+    members[:, 1:-1] = [one.reported for one in missions]
+    members[:, -1] = [person.center for person in persons]
+    is_heard = np.array([one.connections.is_heard[world.rows] for one in missions])
+    radius_m = site.placements.radius_m
+    return observe_surroundings(site.roadmap.links, site.geodesics, radius_m, members, is_heard, np.array(ages_s))

@@ -29,7 +29,7 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
     A step is one planning period. Observations (k, 91) and actions (k, 2) are those of
     :class:`~agents.policies.LearnedPolicy`. The reward is 1 if the person is in contact after the step, and else 0.
     ``info`` has ``contact``, ``person_seen``, the share ``robots_joined`` with a route to the base station,
-    ``driven_m``, ``time_s`` and ``floor``. For a reward of your own, its ``positions`` has the true position of
+    ``driven_m``, ``time_s`` and ``floor``. For a reward of your own, its ``positions`` has the true position (2,) of
     ``"base"``, of each robot and of ``"agent"``, in metres in the map frame.
 
     ``reset`` draws a floor and a walk, unless its ``options`` give a ``"floor"`` by name, or a mission's ``"seed"``.
@@ -67,7 +67,7 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
     ) -> None:
         self.render_mode = check_render_mode(render_mode)
         self._episodes = episodes = Episodes(prepare_stages(floors, robots, duration_s), observer, draw_starts)
-        self._episode = episodes.draw(np.random.default_rng(0))
+        self.episode = episodes.draw(np.random.default_rng(0))
         self._is_seeded = False
 
         rows = len(episodes.robots)
@@ -82,18 +82,18 @@ class TeamEnv(gymnasium.Env[Float32s, Float32s]):
         self._is_seeded |= seed is not None or self.np_random_seed == SET_BY_HAND
         super().reset(seed=seed if self._is_seeded else secrets.randbits(64))
 
-        self._episode = self._episodes.draw(self.np_random, options)
-        return self._episode.observations, self._episode.describe()
+        self.episode = self._episodes.draw(self.np_random, options)
+        return self.episode.observations, self.episode.describe()
 
     def step(self, action: Float32s) -> tuple[Float32s, float, bool, bool, dict[str, Any]]:
         """Advance by one planning period. An episode ends only because its time is up."""
-        episode = self._episode
+        episode = self.episode
         episode.step(action)
         return episode.observations, episode.reward, False, episode.is_over, episode.describe()
 
     def render(self) -> NDArray[np.uint8] | None:
         """The present moment from above, if there is a render mode."""
-        return None if self.render_mode is None else draw_mission(self._episode.mission)
+        return None if self.render_mode is None else draw_mission(self.episode.mission)
 
 
 def check_render_mode(render_mode: str | None) -> str | None:
@@ -103,4 +103,6 @@ def check_render_mode(render_mode: str | None) -> str | None:
     return render_mode
 
 
-gymnasium.register("Sightline/Team-v0", f"{__name__}:TeamEnv")
+gymnasium.register(
+    "Sightline/Team-v0", f"{__name__}:TeamEnv", vector_entry_point=f"{__package__}.vector_env:VectorTeamEnv"
+)

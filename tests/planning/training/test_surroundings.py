@@ -24,6 +24,11 @@ def draw_members(seed, robots):
     return points[PATHS.environment.contains(points)][: robots + 2], chance.random(robots) < 0.8
 
 
+def observe(members, is_heard, range_age_s):
+    batch = members[None], is_heard[None], np.array([range_age_s])
+    return observe_surroundings(LinkModel(OFFICE), PATHS, 0.2, *batch)[0]
+
+
 def judge(members, is_heard, robot):
     """What holds for a robot among some members, as four numbers."""
     person = len(members) - 1
@@ -37,7 +42,7 @@ def judge(members, is_heard, robot):
 @pytest.mark.parametrize(("seed", "robots"), [*enumerate([1, 2, 3, 4, 4, 5, 6, 12])])
 def test_each_probe_says_what_would_hold_with_the_robot_there(seed, robots):
     members, is_heard = draw_members(seed, robots)
-    observations = observe_surroundings(LinkModel(OFFICE), PATHS, 0.2, members, is_heard, 0.0)
+    observations = observe(members, is_heard, 0.0)
     assert observations.shape == (robots, FEATURES) == (robots, 91) and np.abs(observations).max() <= 1.0
 
     for robot, probe in np.ndindex(robots, 13):
@@ -56,7 +61,7 @@ def test_each_probe_says_what_would_hold_with_the_robot_there(seed, robots):
 @pytest.mark.parametrize("seed", range(4))
 def test_paths_offsets_and_teammates(seed):
     members, is_heard = draw_members(seed, 3)
-    seen = split_observations(observe_surroundings(LinkModel(OFFICE), PATHS, 0.2, members, is_heard, math.inf))
+    seen = split_observations(observe(members, is_heard, math.inf))
     to_person_m = PATHS.lengths(members[-1], members[1:-1])
 
     for robot, here in enumerate(members[1:-1]):

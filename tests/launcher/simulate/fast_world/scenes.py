@@ -46,6 +46,11 @@ def prepare(file, policy, world="fast", duration_s=10.0):
     return prepare_cell(floor, read_walk("scenario"), policy, read_size("scenario"), duration_s, world=world)
 
 
+def read_positions(info):
+    """The positions in an environment's info, as tuples."""
+    return {name: tuple(position.tolist()) for name, position in info["positions"].items()}
+
+
 class Watch:
     """Sends every robot to one position, and remembers the situations."""
 

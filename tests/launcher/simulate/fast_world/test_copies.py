@@ -10,7 +10,7 @@ import numpy as np
 import pytest
 
 from launcher.simulate.training import ParallelTeamEnv, TeamEnv, stages
-from tests.launcher.simulate.fast_world.scenes import write_scene
+from tests.launcher.simulate.fast_world.scenes import read_positions, write_scene
 from tests.places import ROOT
 
 COPIERS = {"deepcopy": copy.deepcopy, "pickle": lambda env: pickle.loads(pickle.dumps(env))}
@@ -20,8 +20,8 @@ def walk(env, **reset):
     """The person's positions in the next episode."""
     env.reset(**reset)
     if isinstance(env, TeamEnv):
-        return tuple(env.step(np.zeros((1, 2)))[4]["positions"]["agent"] for _ in range(40))
-    return tuple(env.step({"robot1": np.zeros(2)})[4]["robot1"]["positions"]["agent"] for _ in range(40))
+        return tuple(read_positions(env.step(np.zeros((1, 2)))[4])["agent"] for _ in range(40))
+    return tuple(read_positions(env.step({"robot1": np.zeros(2)})[4]["robot1"])["agent"] for _ in range(40))
 
 
 @pytest.fixture(scope="module")
@@ -38,8 +38,8 @@ def test_floors_of_one_name_are_called_by_their_paths(tmp_path, monkeypatch):
 
     env = TeamEnv(["east", "west"])
     infos = [env.reset(seed=seed)[1] for seed in range(30)]
-    assert {(info["floor"], info["positions"]["robot1"]) for info in infos} == {*starts.items()}
-    assert env.reset(options={"floor": "west/corner.toml"})[1]["positions"]["robot1"] == (3.0, 2.0)
+    assert {(info["floor"], read_positions(info)["robot1"]) for info in infos} == {*starts.items()}
+    assert env.reset(options={"floor": "west/corner.toml"})[1]["positions"]["robot1"].tolist() == [3.0, 2.0]
 
 
 def test_an_unknown_option_is_named(tour):
@@ -76,7 +76,7 @@ def test_a_copy_prepares_no_floor_and_leaves_its_original_alone(tour, copier, mo
 
     twin = copier(env)
     ahead = [twin.step([(-1.0, 0.0)])[4] for _ in range(5)]
-    assert ahead == [env.step([(-1.0, 0.0)])[4] for _ in range(5)]
+    np.testing.assert_equal(ahead, [env.step([(-1.0, 0.0)])[4] for _ in range(5)])
 
 
 @pytest.mark.long
@@ -90,12 +90,12 @@ def test_a_process_in_another_folder_gets_the_floor_and_the_track_of_the_origina
 
     monkeypatch.chdir(tmp_path / "here")
     env = TeamEnv("corner.toml", draw_starts=True)
-    assert env.reset(seed=0)[1]["positions"]["agent"] == (8.5, 3.0)
+    assert env.reset(seed=0)[1]["positions"]["agent"].tolist() == [8.5, 3.0]
     env.reset(options={"draw_starts": False})
 
     program = (
         f"import json, pickle, sys; sys.path.insert(0, {str(ROOT)!r}); env = pickle.load(sys.stdin.buffer);"
-        "print(json.dumps([env.step([(0, 0)]) for _ in range(10)][-1][4]['positions']))"
+        "print(json.dumps([env.step([(0, 0)]) for _ in range(10)][-1][4]['positions'], default=list))"
     )
     done = subprocess.run(
         [sys.executable, "-c", program], input=pickle.dumps(env), cwd="../there", capture_output=True, check=True

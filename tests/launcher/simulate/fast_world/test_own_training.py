@@ -15,7 +15,7 @@ from agents.policies import LearnedPolicy, Observer, Situation
 from agents.policies.whereabouts import announce
 from launcher.simulate.training import ParallelTeamEnv, TeamEnv
 from tests.launcher.simulate.evaluation.scenes import CORNER
-from tests.launcher.simulate.fast_world.scenes import prepare, write_scene
+from tests.launcher.simulate.fast_world.scenes import prepare, read_positions, write_scene
 
 FLOOR = shapely.Polygon(CORNER["outer"])
 
@@ -64,7 +64,7 @@ def test_info_and_state_have_the_true_positions_of_a_person_who_is_lost(scene):
 
     # The person has walked north for 9 s at 1 m/s, and the floor's longer side has 14 m.
     expected = {"base": (1.0, 2.0), "robot1": (4.0, 2.0), "robot2": (6.0, 2.0), "agent": pytest.approx((8.5, 12.0))}
-    assert infos["robot1"]["positions"] == expected
+    assert read_positions(infos["robot1"]) == expected
     truth = [3 / 14, 0, 1, 5 / 14, 0, 1, 7.5 / 14, 10 / 14, 0]
     assert env.state() == pytest.approx([*observations["robot1"], *observations["robot2"], *truth])
     assert env.state() in env.state_space
@@ -73,7 +73,7 @@ def test_info_and_state_have_the_true_positions_of_a_person_who_is_lost(scene):
 
 def test_drawn_starts_are_free_apart_and_joined_and_cover_the_floor(scene):
     env = TeamEnv(scene, draw_starts=True)
-    starts = [env.reset(seed=seed)[1]["positions"] for seed in range(100)]
+    starts = [read_positions(env.reset(seed=seed)[1]) for seed in range(100)]
     for positions in starts:
         pairs = [*combinations(positions.items(), 2)]
         sight = nx.Graph((a, b) for (a, p), (b, q) in pairs if FLOOR.covers(shapely.LineString([p, q])))
@@ -89,15 +89,15 @@ def test_drawn_starts_are_free_apart_and_joined_and_cover_the_floor(scene):
 
 def test_an_option_decides_whether_one_episode_has_drawn_starts(scene):
     stated, drawing = TeamEnv(scene), TeamEnv(scene, draw_starts=True)
-    assert stated.reset(seed=1, options={"draw_starts": True})[1] == drawing.reset(seed=1)[1]
-    assert drawing.reset(options={"draw_starts": False})[1]["positions"]["robot1"] == (4.0, 2.0)
-    assert stated.reset()[1]["positions"]["robot1"] == (4.0, 2.0)
+    np.testing.assert_equal(stated.reset(seed=1, options={"draw_starts": True}), drawing.reset(seed=1))
+    assert drawing.reset(options={"draw_starts": False})[1]["positions"]["robot1"].tolist() == [4.0, 2.0]
+    assert stated.reset()[1]["positions"]["robot1"].tolist() == [4.0, 2.0]
 
 
 def test_members_keep_their_starts_if_no_drawn_position_is_joined(tmp_path):
     env = TeamEnv(write_scene(tmp_path), draw_starts=True)
-    env._episode.mission.world.site.apart_m = 20.0  # no position on the floor is this far from the base station
-    assert env.reset()[1]["positions"] == {"base": (1.0, 2.0), "robot1": (4.0, 2.0), "agent": (8.5, 3.0)}
+    env.episode.mission.world.site.apart_m = 20.0  # no position on the floor is this far from the base station
+    assert read_positions(env.reset()[1]) == {"base": (1.0, 2.0), "robot1": (4.0, 2.0), "agent": (8.5, 3.0)}
 
 
 def test_an_own_observer_sets_the_spaces(scene):

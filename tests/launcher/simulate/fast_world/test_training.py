@@ -63,7 +63,8 @@ def test_both_environments_have_the_same_episodes(scene):
         actions = follow(observations)
         observations, reward, _, is_over, info = team.step(actions)
         each, rewards, _, truncations, infos = parallel.step(dict(zip(parallel.agents, actions, strict=True)))
-        assert np.array_equal([*each.values()], observations) and infos["robot2"] == info
+        assert np.array_equal([*each.values()], observations)
+        np.testing.assert_equal(infos["robot2"], info)
         assert {*rewards.values()} == {reward} == {float(info["contact"])} and {*truncations.values()} == {is_over}
     assert info["time_s"] == 10.0
 
