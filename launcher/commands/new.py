@@ -12,17 +12,18 @@ from launcher.commands.options import ProfileOption, RadioOption, Resolution, at
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.describe.starter.kinds import GENERIC, KINDS, WALKING_M_S
+from launcher.describe.starter.kinds import GENERIC, KINDS
 from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import RADIOS, RadioName
-from launcher.terminal import check_option, err, out, plainly, read_point, tell
+from launcher.terminal import check_option, out, plainly, read_point
 
 
 def new(
     plan: Annotated[
         str | None,
         typer.Argument(
-            metavar="[PLAN]", help="A picture of a floor plan, a map file, a packaged map, or a scenario with storeys."
+            metavar="[PLAN]",
+            help="A picture of a floor plan, a map file, a packaged map, a scenario with storeys, or an unsaved draft.",
         ),
     ] = None,
     resolution_m: Resolution = None,
@@ -113,6 +114,8 @@ def new(
         skips_browser = bool(option) or browser is False or (browser is None and not _is_watched())
         if plan is not None and plan.lower().endswith(".toml"):
             _check_scenario(plan, skips_browser=skips_browser)
+        if plan is not None and Path(plan).suffix == ".draft" and skips_browser:
+            raise ScenarioFault(f"{plan} is a draft of the editor; open it with --browser, and save it there")
         named = plan and at_resolution(plan, resolution_m)
         if named is not None and skips_browser:
             from launcher.commands.new_without_browser import WantedTeam, write_first_files
@@ -123,19 +126,8 @@ def new(
             write_first_files(named, folder, team, walks=team.has_routers and not pose_driver if walk is None else walk)
             return
 
-        from launcher.editor.editing import scenario_beside
         from launcher.editor.serving import serve_editor
 
-        if (
-            plan is not None
-            and (file := Path(plan)).suffix
-            and (file.suffix.lower() == ".toml" or scenario_beside(file))
-        ):
-            tell(
-                "Of the scenario, the editor takes the floor, north, the positions, the robots' profile and number, "
-                f"and the kind of radio. It chooses the rest anew: the person tours at {WALKING_M_S:g} m/s.",
-                err,
-            )
         serve_editor(named, folder, kind, robots, radio, climbs=climbs, north_deg=north_deg)
 
 

@@ -66,6 +66,7 @@ class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
     robot: str | None = None
     """The name of the robots' kind."""
     count: int | None = None
+    """The number of robots. It is 0 only if an opened scenario has none."""
     heeds: bool = False
     """Whether the person waits when told to. With slow robots, the person always does."""
     radio: RadioName | None = None

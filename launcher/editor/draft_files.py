@@ -5,14 +5,13 @@ from __future__ import annotations
 import tempfile
 from pathlib import Path
 
-from launcher.describe.starter.kinds import GENERIC
 from launcher.describe.starter.map_origin import to_save
-from launcher.describe.starter.radios import RADIOS, name_radio
+from launcher.describe.starter.radios import RADIOS
 from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import EditRefused, PlanDraft
-from launcher.editor.editing import floor_of, scenario_beside
+from launcher.editor.editing import floor_of, survey_of
 from launcher.editor.reading import read_draft
-from launcher.editor.survey import name_rooms
+from launcher.editor.rooms import name_rooms
 from launcher.editor.team_choice import complete_team, kind_of
 from planning.environment import Environment
 from planning.environment.original_plan import OriginalPlan
@@ -37,7 +36,7 @@ def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
     if reading.bounds is not None and is_plan(Path(draft.file)):
         plan = OriginalPlan(picture, reading.bounds)  # the original may take long to open again
     files = {f"{name}.toml": _scenario_text(draft, floor, f"{name}.json")}
-    named = to_save(floor, name).with_rooms(name_rooms(floor, draft.names)).with_plan(plan)
+    named = to_save(floor, name).with_rooms(name_rooms(survey_of(draft), draft.names).kept).with_plan(plan)
     if needs_numbers(draft):
         named = with_numbered_rooms(named)
     with tempfile.TemporaryDirectory() as folder:
@@ -52,18 +51,9 @@ def needs_numbers(draft: PlanDraft) -> bool:
 
 
 def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes:
-    """The scenario's text. A scenario that came with the map is kept as it is, unless the draft has another team."""
     team = complete_team(draft, floor)
-    file = Path(draft.file)
     if team.fault or team.base is None or team.start is None:
         raise EditRefused(team.fault)
-
-    if file.name == map_name and (old := scenario_beside(file)) is not None:
-        had = old.base.position, old.agent.start, old.robots.profile or GENERIC.name, old.robot_count
-        is_kept = old.base.is_suggested == (draft.base is None) and (team.is_slow or old.agent.heeds == team.heeds)
-        is_kept = is_kept and old.north_deg == draft.north_deg
-        if is_kept and name_radio(old.radio) == team.radio and had == (team.base, team.start, team.robot, team.count):
-            return file.with_suffix(".toml").read_bytes()
 
     chosen = team.base, team.start, kind_of(draft), team.count
     radio = RADIOS[team.radio]

@@ -11,7 +11,8 @@ from launcher.describe.starter.map_origin import assumptions_of
 from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DoubtView, DraftView, FloorView, ReadingView, Rings, RoomView
 from launcher.editor.reading import PlanPicture, PlanReading, read_draft
-from launcher.editor.survey import FloorSurvey, draw_space, name_rooms, survey_draft
+from launcher.editor.rooms import name_rooms
+from launcher.editor.survey import FloorSurvey, draw_space, survey_draft
 from launcher.editor.team_choice import complete_team
 from planning.map_files.text_file import is_plan
 
@@ -44,8 +45,15 @@ def view_draft(draft: PlanDraft, *, with_team: bool) -> DraftView:
         readings=[ReadingView(label=it.label, options=it.choices, rings=rings_of(it.floor)) for it in reading.others],
         strokes=[(one.tool, rings_of(shape)) for one, shape in zip(draft.strokes, shapes, strict=True)],
         rooms=_view_rooms(draft, survey) if survey else [],
+        left_out=find_left_out(draft),
         team=complete_team(draft, survey.floor) if survey and with_team else None,
     )
+
+
+def find_left_out(draft: PlanDraft) -> list[str]:
+    """The names of a draft's rooms that have no floor."""
+    survey = survey_draft(draft, read_draft(draft))
+    return list(name_rooms(survey, draft.names).left_out) if survey else []
 
 
 def _view_floor(survey: FloorSurvey) -> FloorView:
@@ -73,7 +81,7 @@ def _view_doubts(reading: PlanReading, survey: FloorSurvey) -> list[DoubtView]:
 
 
 def _view_rooms(draft: PlanDraft, survey: FloorSurvey) -> list[RoomView]:
-    middles = ((room, room.middle(survey.floor.polygon)) for room in name_rooms(survey.floor, draft.names))
+    middles = ((room, room.middle(survey.floor.polygon)) for room in name_rooms(survey, draft.names).kept)
     return [
         RoomView(name=room.name, outline=room.outline.tolist(), middle=middle[:2]) for room, middle in middles if middle
     ]

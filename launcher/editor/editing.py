@@ -26,11 +26,12 @@ from launcher.editor.messages import (
     TakeAnswer,
 )
 from launcher.editor.reading import SCALE_KEYS, read_draft, scale_key
+from launcher.editor.rooms import name_rooms
 from launcher.editor.strokes import THICKEST_M
-from launcher.editor.survey import draw_space, name_rooms, survey_draft
+from launcher.editor.survey import FloorSurvey, draw_space, survey_draft
 from launcher.editor.team_choice import complete_team
 from planning.environment import Environment
-from planning.environment.named_rooms import MOST_ROOMS, room_at
+from planning.environment.named_rooms import MOST_ROOMS, plain_name, room_at
 from planning.map_files.text_file import is_plan, split_level
 
 MOST_STROKES: Final = 1000
@@ -53,7 +54,7 @@ def first_draft(named: PlanDraft) -> PlanDraft:
 def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
     """Return a draft with a scenario's positions. Robots, radio and north are taken too, unless the draft has them."""
     robot = draft.robot or scenario.robots.profile
-    count = draft.count or scenario.robot_count
+    count = scenario.robot_count if draft.count is None else draft.count
     base = None if scenario.base.is_suggested else scenario.base.position
     agent = scenario.agent
     heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
@@ -120,10 +121,15 @@ def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:
 
 def floor_of(draft: PlanDraft) -> Environment:
     """The floor of a draft. Raises EditRefused if it has none."""
+    return survey_of(draft).floor
+
+
+def survey_of(draft: PlanDraft) -> FloorSurvey:
+    """The floor of a draft, and what is cut off from it. Raises EditRefused if it has no floor."""
     survey = survey_draft(draft, read_draft(draft))
     if survey is None:
         raise EditRefused("There is no floor yet. Go back to the step “Floor”.")
-    return survey.floor
+    return survey
 
 
 def _read_anew(draft: PlanDraft, edit: ChooseReading) -> PlanDraft:
@@ -139,6 +145,7 @@ def _read_anew(draft: PlanDraft, edit: ChooseReading) -> PlanDraft:
         level=edit.level,
         options=options,
         robot=draft.robot,
+        radio=draft.radio,
         climbs=draft.climbs,
         north_deg=draft.north_deg,
     )
@@ -190,14 +197,19 @@ def _settle(draft: PlanDraft, edit: SettleDoubts) -> PlanDraft:
 
 
 def _name_room(draft: PlanDraft, edit: NameRoom) -> PlanDraft:
-    floor = floor_of(draft)
+    survey = survey_of(draft)
     position = edit.room.position
-    rooms = name_rooms(floor, draft.names)
-    if room_at(rooms, position) is None:
-        if not floor.contains([position])[0]:
+    rooms = name_rooms(survey, draft.names).kept
+    renamed = room_at(rooms, position)
+    if renamed is None:
+        if not survey.floor.contains([position])[0]:
             raise EditRefused("There is no floor here. Click inside a room.")
         if len(rooms) >= MOST_ROOMS:
             raise EditRefused(f"A map names at most {MOST_ROOMS} rooms.")
+
+    name = plain_name(edit.room.name)
+    if any(room.name == name and room is not renamed for room in rooms):
+        raise EditRefused(f"Another room is named “{name}”. Choose another name, so that an alarm can tell them apart.")
     return replace(draft, names=(*draft.names, edit.room))
 
 

@@ -28,6 +28,9 @@ _Number: TypeAlias = Annotated[int, Meta(ge=0)]
 Rings: TypeAlias = list[list[Point]]
 """An area, given as all points that lie within an odd number of these rings."""
 
+Step: TypeAlias = Literal["plan", "scale", "floor", "lay", "rooms", "stairs", "places", "robots", "run"]
+"""A step of the page."""
+
 
 class PageRequest(Struct, frozen=True, kw_only=True, tag_field="kind"):
     """The base of all requests."""
@@ -199,14 +202,14 @@ class SaveDraft(PageRequest, frozen=True, tag="save"):
     time_s: Annotated[int, Meta(ge=0, le=86400)] = 120
     """The time to spend on the search for the team's size."""
     replaces: tuple[_Text, ...] = ()
-    """The existing files that the editor did not write, and that the user has agreed to replace."""
+    """The files that were in the way, and that the user has agreed to replace."""
 
 
 class PlainRequest(PageRequest, frozen=True, tag="do"):
     """A request without arguments."""
 
-    what: Literal["open", "add", "undo", "team", "finish"]
-    """Open the uploaded plan, add it as a storey, undo the last edit, show the team, or finish the search."""
+    what: Literal["open", "add", "undo", "redo", "team", "finish"]
+    """Open the uploaded plan, add it as a storey, undo or redo an edit, show the team, or finish the search."""
 
 
 EditorRequest: TypeAlias = DraftEdit | StoreyEdit | BeginUpload | UploadPiece | SaveDraft | PlainRequest
@@ -352,6 +355,8 @@ class DraftView(Struct, frozen=True, kw_only=True):
     strokes: list[tuple[str, Rings]]
     """The tool and the area of each correction."""
     rooms: list[RoomView]
+    left_out: list[str]
+    """The names of the rooms that are not saved, because they have no floor. In a building, of all storeys."""
     team: DraftTeam | None
     """The team. Computing it takes long on a large floor, so it is None until the page asks for it."""
     building: BuildingView | None = None
@@ -362,6 +367,11 @@ class DraftFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="draft
 
     draft: DraftView | None = None
     can_undo: bool = False
+    can_redo: bool = False
+    note: str = ""
+    """What has just happened, if the page would not show it otherwise."""
+    step: Step | None = None
+    """The step that shows what has just been undone or redone."""
 
 
 class WeakSpot(Struct, frozen=True):
@@ -387,6 +397,23 @@ class SizingLine(Struct, frozen=True):
     remedies: tuple[Remedy, ...] = ()
 
 
+class SavingState(Struct, frozen=True, kw_only=True):
+    """Whether the disk holds the present draft."""
+
+    name: str = ""
+    """The name under which the draft was last saved."""
+    saved: tuple[str, ...] = ()
+    """The files that hold the present draft."""
+    changed: tuple[str, ...] = ()
+    """The files that were saved for the present draft, and that somebody has changed or removed since."""
+    is_edited: bool = False
+    """Whether the draft has changes that are not saved."""
+    command: str = ""
+    """The command that recovers these changes."""
+    fault: str = ""
+    """Why these changes cannot be recovered."""
+
+
 class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work"):
     """The server's current work, and the results of trying the saved scenario."""
 
@@ -395,12 +422,11 @@ class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work")
     compiling: bool = False
     """Whether the kernels of missions are being compiled. That happens once after an installation."""
     folder: str
-    name: str = ""
-    """The name under which the draft was last saved."""
-    saved: tuple[str, ...] = ()
-    """The files that hold the present draft."""
+    saving: SavingState = SavingState()
     in_the_way: tuple[str, ...] = ()
-    """The existing files that kept the draft from being saved, because the editor did not write them."""
+    """The files that kept the draft from being saved, because they hold something that the editor has not seen."""
+    question: str = ""
+    """What the user has to know before these files are replaced."""
     mission: str = ""
     """The address of a console that shows a mission."""
     sizing: SizingLine | None = None

@@ -1,62 +1,107 @@
-"""Writes files into the user's folder.
+"""Writes the files of one floor or building into the user's folder.
 
-A file is *foreign* if somebody else has written it. A foreign file is replaced only if the user agrees.
+A file is replaced unasked only if it holds exactly what the editor has opened or written for this floor or building.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import hashlib
+from collections.abc import Iterable, Mapping
 from pathlib import Path
+
+from msgspec import Struct
+
+
+class ScenarioCopy(Struct, frozen=True):
+    """The content of a scenario, and the file from which it was read."""
+
+    file: str
+    content: bytes
+
+
+class KnownFiles(Struct, frozen=True, kw_only=True):
+    """What the editor has opened or written for one floor or building."""
+
+    digests: dict[str, str] = {}
+    """The digest of each file's content, by the file's name."""
+    scenario: ScenarioCopy | None = None
+    """The latest scenario."""
+
+
+def digest_of(content: bytes) -> str:
+    """A short text that stands for a file's content."""
+    return hashlib.sha256(content).hexdigest()
 
 
 class SavedFiles:
-    """The files that the editor has written into a folder."""
+    """The files of one floor or building in a folder."""
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, known: KnownFiles) -> None:
         self.folder = folder
-        self._written: dict[str, bytes] = {}
+        self.known = known
+
+    @classmethod
+    def opened(cls, folder: Path, read: KnownFiles) -> SavedFiles:
+        """Begin with files that were read from anywhere. Those count whose content the folder holds too."""
+        held = {name: digest for name, digest in read.digests.items() if _holds(folder / name, digest)}
+        return cls(folder, KnownFiles(digests=held, scenario=read.scenario))
+
+    def changed(self, names: Iterable[str]) -> list[str]:
+        """Those of some files that are gone, or do not hold what the editor has opened or written."""
+        return [name for name in names if not _holds(self.folder / name, self.known.digests.get(name))]
 
     def is_foreign(self, name: str) -> bool:
-        """Whether a file of this name exists, and was written or changed by somebody other than the editor."""
+        """Whether a file of this name exists, and may be replaced only if the user agrees."""
         file = self.folder / name
-        return (file.exists() or file.is_symlink()) and not self._holds(name, self._written.get(name))
+        return file.is_symlink() or (file.exists() and bool(self.changed([name])))
 
     def in_the_way(self, files: Mapping[str, bytes]) -> list[str]:
         """The names of the foreign files that :meth:`write` would replace."""
-        return [name for name in self._changed(files) if self.is_foreign(name)]
+        return [name for name in self._differing(files) if self.is_foreign(name)]
+
+    def scenarios(self, name: str) -> list[ScenarioCopy]:
+        """The scenarios whose keys a save into the file ``name`` should keep, the best first.
+
+        The files on disk come first, because the user may have edited them meanwhile.
+        """
+        if (latest := self.known.scenario) is None:
+            return []
+        return [*filter(None, map(self.read_scenario, (name, Path(latest.file).name))), latest]
+
+    def read_scenario(self, name: str) -> ScenarioCopy | None:
+        """What a scenario holds now; None unless the editor has opened or written that file, and it still exists."""
+        file = self.folder / name
+        return ScenarioCopy(str(file), file.read_bytes()) if name in self.known.digests and file.is_file() else None
 
     def write(self, files: Mapping[str, bytes]) -> None:
-        """Write contents by file name. A user's edits to a file are kept if the editor has no new content for it.
+        """Write contents by file name. No file is replaced before all contents are on the disk.
 
         Raises:
             OSError: the folder cannot be written to.
         """
         self.folder.mkdir(parents=True, exist_ok=True)
-        for name in self._changed(files):
-            temporary = self.folder / f".{name}.saving"
-            temporary.unlink(missing_ok=True)
-            try:
+        temporaries = {name: self.folder / f".{name}.saving" for name in self._differing(files)}
+        try:
+            for name, temporary in temporaries.items():
+                temporary.unlink(missing_ok=True)
                 with temporary.open("xb") as file:
                     file.write(files[name])
+            for name, temporary in temporaries.items():
                 temporary.replace(self.folder / name)  # a link is replaced, and not followed
-            finally:
+        finally:
+            for temporary in temporaries.values():
                 temporary.unlink(missing_ok=True)
-        self._written |= files
 
-    def _changed(self, files: Mapping[str, bytes]) -> list[str]:
-        return [
-            name
-            for name, content in files.items()
-            if not (
-                (self._written.get(name) == content and (self.folder / name).exists()) or self._holds(name, content)
-            )
-        ]
+        digests = self.known.digests | {name: digest_of(content) for name, content in files.items()}
+        scenarios = (ScenarioCopy(str(self.folder / name), files[name]) for name in files if name.endswith(".toml"))
+        self.known = KnownFiles(digests=digests, scenario=next(scenarios, self.known.scenario))
 
-    def _holds(self, name: str, content: bytes | None) -> bool:
-        file = self.folder / name
-        return (
-            content is not None
-            and file.is_file()
-            and file.stat().st_size == len(content)
-            and file.read_bytes() == content
-        )
+    def _differing(self, files: Mapping[str, bytes]) -> list[str]:
+        return [name for name, content in files.items() if not _holds(self.folder / name, digest_of(content))]
+
+
+def _holds(file: Path, digest: str | None) -> bool:
+    try:
+        return digest is not None and file.is_file() and digest_of(file.read_bytes()) == digest
+    except OSError:
+        return False

@@ -20,6 +20,7 @@ from launcher.describe.scenario_file.scenario import find_map
 from launcher.describe.starter.kinds import GENERIC, OfferedKind
 from launcher.describe.starter.radios import RadioName
 from launcher.editor.draft import EditRefused, PlanDraft
+from launcher.editor.draft_store import find_drafts, is_stored_draft, resuming_command
 from launcher.editor.messages import EditorRequest
 from launcher.editor.session import REPORT, EditorSession
 from launcher.terminal import complain, tell
@@ -57,8 +58,8 @@ def serve_editor(
     """Print the address of the editor, and serve it until Ctrl-C. The user can change all choices in the page.
 
     Args:
-        plan: a file with its ``#`` options, a packaged map, or a scenario with storeys. With None, the user drops a
-            file onto the page.
+        plan: a file with its ``#`` options, a packaged map, a scenario with storeys, or a stored draft. With None,
+            the user drops a file onto the page.
         folder: where map, scenario and report are saved.
         kind: the kind of the robots.
         count: the number of robots. With None, the floor's rough estimate of that number is used.
@@ -70,21 +71,47 @@ def serve_editor(
 
     Raises:
         ScenarioFault: there is no such plan.
+        EditRefused: the folder cannot be written, or the stored draft cannot be read.
     """
-    file = "" if plan is None else str(find_map(plan, Path()).absolute())
+    stored = Path(plan).absolute() if plan is not None and is_stored_draft(plan) else None
+    file = "" if plan is None or stored else str(find_map(plan, Path()).absolute())
     robot = None if kind is GENERIC else kind.name
     named = PlanDraft(file=file, robot=robot, count=count, radio=radio, climbs=climbs, north_deg=north_deg)
+    folder = folder.absolute()
+    _check_folder(folder)
     door, listener = open_door()
 
-    async def run() -> None:
+    async def run(scratch: Path) -> None:
+        server = EditorServer(named, folder, scratch)
+        if stored is not None:
+            server.session.recover(stored)
         ended = set_by_signals()
         open_browser(door.address, label="Editor")
-        tell(f"It saves into {folder.absolute()}. Ctrl-C ends it.")
-        with tempfile.TemporaryDirectory(prefix="sightline-new-") as scratch:
-            await EditorServer(named, folder.absolute(), Path(scratch)).run(door, listener, ended)
+        tell(f"It saves into {folder}. Ctrl-C ends it.")
+        _tell_of_drafts(folder, but=stored)
 
-    with listener:
-        asyncio.run(run())
+        await server.run(door, listener, ended)
+        _tell_of_drafts(folder)
+        if fault := server.session.work.saving.fault:
+            complain(f"the last changes are lost, because {fault}")
+
+    with listener, tempfile.TemporaryDirectory(prefix="sightline-new-") as scratch:
+        asyncio.run(run(Path(scratch)))
+
+
+def _check_folder(folder: Path) -> None:
+    """Refuse a folder that cannot be written, before the user has put any work into a draft."""
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        tempfile.TemporaryFile(dir=folder).close()
+    except OSError as problem:
+        raise EditRefused(f"{folder} cannot be written ({problem.strerror}); name another --folder") from problem
+
+
+def _tell_of_drafts(folder: Path, but: Path | None = None) -> None:
+    for path in find_drafts(folder):
+        if path != but:
+            tell(f"{path.name} holds an unsaved draft. Delete it, or go on with: {resuming_command(path, folder)}")
 
 
 class EditorServer:
@@ -94,12 +121,13 @@ class EditorServer:
         self._scratch = scratch
         self._pages: set[ServerConnection] = set()
         self._jobs: set[asyncio.Task[None]] = set()
-        self._session = EditorSession(named, folder, scratch, lambda frame: broadcast(self._pages, _encode(frame)))
+        self.session = EditorSession(named, folder, scratch, lambda frame: broadcast(self._pages, _encode(frame)))
 
     async def run(self, door: Door, listener: socket.socket, ended: asyncio.Event) -> None:
         """Serve on a bound socket until an event is set, and then end all child processes."""
         self._start(self._begin())
-        self._start(self._session.compile_kernels())
+        self._start(self.session.compile_kernels())
+        self._start(self.session.watch_files())
         try:
             async with open_site(
                 door, listener, FOLDERS, self._serve_page, most_bytes=MOST_BYTES, made=self._serve_generated
@@ -109,7 +137,7 @@ class EditorServer:
             for job in self._jobs:
                 job.cancel()
             await asyncio.gather(*self._jobs, return_exceptions=True)
-            await self._session.close()
+            await self.session.close()
 
     def _serve_generated(self, name: str) -> Response | None:
         """The response with the plan's picture or the report; None for any other name."""
@@ -122,7 +150,7 @@ class EditorServer:
 
     async def _serve_page(self, page: ServerConnection) -> None:
         self._pages.add(page)
-        for frame in (self._session.work, self._session.shown):
+        for frame in (self.session.work, self.session.shown):
             broadcast([page], _encode(frame))
         try:
             with contextlib.suppress(ConnectionClosed):
@@ -138,20 +166,22 @@ class EditorServer:
 
     async def _begin(self) -> None:
         try:
-            await self._session.begin()
+            await self.session.begin()
         except EditRefused as problem:
             complain(str(problem))
 
     async def _answer(self, page: ServerConnection, message: str | bytes) -> None:
         refusal = ""
         try:
-            await self._session.take(msgspec.json.decode(message, type=EditorRequest))
+            await self.session.take(msgspec.json.decode(message, type=EditorRequest))
         except EditRefused as problem:
             refusal = str(problem)
         except (msgspec.DecodeError, UnicodeError) as problem:
             refusal = f"invalid request: {problem}"
         except OSError as problem:
-            refusal = f"{problem.filename2 or problem.filename or 'A file'} cannot be written: {problem.strerror}"
+            file = Path(problem.filename2 or problem.filename or self.session.work.folder)
+            place = file.parent if file.suffix == ".saving" else file
+            refusal = f"{place} cannot be written ({problem.strerror}). Fix that, and try again."
         broadcast([page], _encode(AnswerFrame(id=number_of(message), accepted=not refusal, text=refusal)))
 
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import shutil
-from collections import deque
 from collections.abc import AsyncIterator, Callable
 from pathlib import Path
 from typing import Any, Final
@@ -14,7 +13,10 @@ import msgspec
 from msgspec.structs import replace
 
 from launcher.editor.children import ChildProcess
+from launcher.editor.document import Document, is_same_document
 from launcher.editor.draft import EditRefused, PlanDraft
+from launcher.editor.draft_store import DraftStore
+from launcher.editor.history import Change, History, Revision, describe_edit
 from launcher.editor.messages import (
     BeginUpload,
     ChooseReading,
@@ -30,13 +32,13 @@ from launcher.editor.messages import (
     SetScale,
     ShowStorey,
     SizingLine,
+    Step,
     StoreyEdit,
     TakeAnswer,
     UploadPiece,
     WorkFrame,
 )
-from launcher.editor.saving import SavedFiles
-from launcher.editor.storeys.building_draft import AnyDraft
+from launcher.editor.saving import KnownFiles, SavedFiles
 from launcher.editor.tasks import WorkerResult, WorkerTask
 from launcher.editor.trials import ScenarioTrials
 from launcher.editor.uploads import Upload, file_name
@@ -44,10 +46,13 @@ from launcher.editor.uploads import Upload, file_name
 REPORT: Final = "report.html"
 """The name of the report in the scratch folder."""
 
-MOST_UNDONE: Final = 200
+_WATCH_S: Final = 1.0
+"""The period at which saved files are compared with the disk."""
 
 _READING: Final = "Reading the plan"
 _PLACING: Final = "Placing the team"
+
+_OPENING: Final = Change("the opening of a plan", "floor")
 
 
 class EditorSession:
@@ -73,20 +78,36 @@ class EditorSession:
         self._named = named
         self._scratch = scratch
         self._publish = publish
-        self._files = SavedFiles(folder)
+        self._folder = folder
         self._trials = ScenarioTrials(scratch)
-        self._drafts: deque[AnyDraft] = deque(maxlen=MOST_UNDONE + 1)
+        self._history = History()
         self._turn = asyncio.Lock()
         self._worker: ChildProcess | None = None
         self._upload: Upload | None = None
         self._search: asyncio.Task[None] | None = None
 
+    def recover(self, path: Path) -> None:
+        """Take a stored draft as the first draft. Raises EditRefused if it cannot be read."""
+        store = DraftStore(self._folder, self._scratch)
+        stored = store.load(path)
+        document = Document(SavedFiles(self._folder, stored.known), store, None, stored.name)
+        self._history.add(stored.draft, document, _OPENING)
+
     async def begin(self) -> None:
-        """Start the worker, which takes a while to load, and open the plan if one is named. Raises EditRefused."""
-        async with self._busy(_READING if self._named.file else ""):
+        """Start the worker, which takes a while to load, and show the first draft if any. Raises EditRefused."""
+        recovered = self._history.present
+        async with self._busy(_READING if self._named.file or recovered else ""):
             await self._started_worker()
-            if self._named.file:
-                self._show(await self._ask(WorkerTask(draft=None, opens=self._named)))
+            if recovered is not None:
+                self._show((await self._ask(WorkerTask(draft=recovered.draft))).view)
+            elif self._named.file:
+                self._add(await self._ask(WorkerTask(draft=None, opens=self._named)), _OPENING)
+
+    async def watch_files(self) -> None:
+        """Tell the pages whenever somebody changes a saved file, until cancelled."""
+        while True:
+            await asyncio.sleep(_WATCH_S)
+            self._tell_saving()
 
     async def compile_kernels(self) -> None:
         """Compile the kernels that simulations need. Meanwhile the page shows that kernels are being compiled."""
@@ -115,11 +136,11 @@ class EditorSession:
             await self._edit(request)
         elif request.what in ("open", "add"):
             await self._open(adds=request.what == "add")
-        elif request.what == "undo":
-            await self._undo()
+        elif request.what in ("undo", "redo"):
+            await self._move(back=request.what == "undo")
         elif request.what == "team":
             async with self._busy(_PLACING):
-                self._show(await self._ask(WorkerTask(draft=self._draft(), with_team=True)))
+                self._show((await self._ask(WorkerTask(draft=self._present().draft, with_team=True))).view)
         else:
             self._trials.finish_search()
 
@@ -139,73 +160,81 @@ class EditorSession:
             await worker.end()  # the user should not have to wait for the previous plan
         async with self._busy(_READING):
             named = replace(self._named, file=str(plan))
-            present = self._drafts[-1] if self._drafts else None
-            result = await self._ask(WorkerTask(draft=present, opens=named, adds=adds))
+            present = self._history.present
+            result = await self._ask(WorkerTask(draft=present.draft if present else None, opens=named, adds=adds))
             if _is_dead_end(result.view) and self.shown.draft is not None and not _is_dead_end(self.shown.draft):
                 raise EditRefused(f"{result.view.refusal}. Your draft stays as it was.")
             await self._forget_search()
-            self._tell(name=self.work.name if adds else "")
-            self._show(result)
+            self._add(result, _OPENING, "Undo brings the previous plan back." if present and not adds else "")
 
     async def _show_storey(self, request: ShowStorey) -> None:
         """Show another storey. This is not an edit: undo skips it, and saved files and search results stay."""
         async with self._busy("Working"):
             with_team = self.shown.draft is not None and self.shown.draft.team is not None
-            result = await self._ask(WorkerTask(draft=self._draft(), edit=request, with_team=with_team))
-            self._drafts[-1] = result.draft
-            self._show(result)
+            result = await self._ask(WorkerTask(draft=self._present().draft, edit=request, with_team=with_team))
+            self._history.show(request.number)
+            self._show(result.view)
 
     async def _edit(self, edit: DraftEdit | StoreyEdit) -> None:
         async with self._busy(_READING if isinstance(edit, ChooseReading | SetScale) else "Working"):
             with_team = isinstance(edit, PlaceSomebody | ChooseRobots | SetNorth | TakeAnswer)
-            result = await self._ask(WorkerTask(draft=self._draft(), edit=edit, with_team=with_team))
+            result = await self._ask(WorkerTask(draft=self._present().draft, edit=edit, with_team=with_team))
             is_number = isinstance(edit, ChooseRobots) and {edit.robot, edit.heeds, edit.radio, edit.climbs} == {None}
             if not (is_number or isinstance(edit, TakeAnswer)):  # a search stays valid for any number of robots
                 await self._forget_search()
-            self._show(result)
+            self._add(result, describe_edit(edit))
 
-    async def _undo(self) -> None:
+    async def _move(self, *, back: bool) -> None:
+        """Undo or redo one change, and lead the pages to the step that shows it."""
         async with self._busy("Working"):
-            if len(self._drafts) < 2:
-                raise EditRefused("There is nothing to undo.")
-            result = await self._ask(WorkerTask(draft=self._drafts[-2]))
+            draft, change = self._history.peek(back=back)
+            result = await self._ask(WorkerTask(draft=draft))
             await self._forget_search()
-            for _ in range(2):
-                self._drafts.pop()
-            self._show(result)
+            self._history.move(back=back)
+            self._present().document.store(draft)
+            self._tell(mission="", in_the_way=(), question="")
+            self._show(result.view, f"{'Undone' if back else 'Redone'}: {change.words}.", change.step)
 
     async def _save(self, request: SaveDraft) -> None:
         name = file_name(request.name)
+        scenario = self._folder / f"{name}.toml"
         async with self._busy("Saving"):
-            result = await self._ask(WorkerTask(draft=self._draft(), with_team=True, save_as=name))
-            in_the_way = self._files.in_the_way(result.files)
-            if request.then == "size" and self._files.is_foreign(f"{name}.html"):
+            self._tell(in_the_way=(), question="")
+            present = self._present()
+            files = present.document.files
+            copies = files.scenarios(scenario.name)
+            task = WorkerTask(draft=present.draft, with_team=True, save_as=str(scenario), scenarios=copies)
+            result = await self._ask(task)
+
+            in_the_way = files.in_the_way(result.files)
+            if request.then == "size" and files.is_foreign(f"{name}.html"):
                 in_the_way.append(f"{name}.html")
             if not set(in_the_way) <= set(request.replaces):
-                self._tell(in_the_way=tuple(in_the_way))
+                is_merged = scenario.name in in_the_way and result.kept == files.read_scenario(scenario.name)
+                question = _ask_about(in_the_way, files.known, is_merged=is_merged and result.kept is not None)
+                self._tell_saving()
+                self._tell(in_the_way=tuple(in_the_way), question=question)
                 raise EditRefused("Nothing was saved, because other files have this name.")
 
-            self._files.write(result.files)
-            self._tell(name=name, saved=tuple(result.files))
-            scenario = self._files.folder / f"{name}.toml"
+            present.document.save(present.draft, name, result.files)
+            self._tell_saving()
             if request.then == "watch":
                 self._tell(busy="Starting the mission", mission="")
                 self._tell(mission=await self._trials.watch(scenario))
             elif request.then == "size":
                 await self._forget_search()
                 self._tell(sizing=SizingLine())
-                search = self._size(scenario, request, may_replace=f"{name}.html" in in_the_way)
+                search = self._size(files, scenario, request, may_replace=f"{name}.html" in in_the_way)
                 self._search = asyncio.create_task(search)
 
-    async def _size(self, scenario: Path, request: SaveDraft, *, may_replace: bool) -> None:
+    async def _size(self, files: SavedFiles, scenario: Path, request: SaveDraft, *, may_replace: bool) -> None:
         report = self._scratch / REPORT
         name = f"{scenario.stem}.html"
         try:
             async for line in self._trials.size(scenario, report, request.time_s):
                 self._tell(sizing=line, report=REPORT if line.finished else "")
-            if may_replace or not self._files.is_foreign(name):
-                self._files.write({name: report.read_bytes()})
-                self._tell(saved=(*self.work.saved, name) if self.work.saved else ())
+            if may_replace or not files.is_foreign(name):
+                files.write({name: report.read_bytes()})
         except (EditRefused, OSError) as problem:
             self._tell(sizing=self.work.sizing if self.work.report else None, sizing_fault=str(problem))
 
@@ -237,32 +266,64 @@ class EditorSession:
     @contextlib.asynccontextmanager
     async def _busy(self, doing: str) -> AsyncIterator[None]:
         async with self._turn:
-            self._tell(busy=doing, in_the_way=())
+            self._tell(busy=doing)
             try:
                 yield
             finally:
                 self._tell(busy="")
 
-    def _show(self, result: WorkerResult) -> None:
-        if not self._drafts or result.draft != self._drafts[-1]:
-            self._drafts.append(result.draft)
-            self._tell(saved=(), mission="")
-        self.shown = DraftFrame(draft=result.view, can_undo=len(self._drafts) > 1)
-        self._publish(self.shown)
+    def _add(self, result: WorkerResult, change: Change, note: str = "") -> None:
+        """Make the result of a change the present draft, store it, and show it."""
+        present = self._history.present
+        if present is not None and is_same_document(present.draft, result.draft):
+            document = present.document
+        else:
+            files = SavedFiles.opened(self._folder, result.opened)
+            document = Document(files, DraftStore(self._folder, self._scratch), result.draft)
+            if command := self.work.saving.command:
+                note = f"The previous plan is not saved. Undo brings it back, and so does: {command}"
+
+        if present is None or result.draft != present.draft:
+            self._tell(mission="", in_the_way=(), question="")
+        self._history.add(result.draft, document, change)
+        document.store(result.draft)
+        self._show(result.view, note)
+
+    def _show(self, view: DraftView, note: str = "", step: Step | None = None) -> None:
+        self._tell_saving()
+        self.shown = DraftFrame(draft=view, can_undo=self._history.can_undo, can_redo=self._history.can_redo)
+        self._publish(replace(self.shown, note=note, step=step))
+
+    def _tell_saving(self) -> None:
+        present = self._history.present
+        if present is not None and (saving := present.document.describe(present.draft)) != self.work.saving:
+            self._tell(saving=saving)
 
     def _tell(self, **changes: Any) -> None:
         self.work = replace(self.work, **changes)
         self._publish(self.work)
 
-    def _draft(self) -> AnyDraft:
-        if not self._drafts:
+    def _present(self) -> Revision:
+        if (present := self._history.present) is None:
             raise EditRefused("Choose a plan first.")
-        return self._drafts[-1]
+        return present
 
     def _begun_upload(self) -> Upload:
         if self._upload is None:
             raise EditRefused("The files have not arrived. Drop them again.")
         return self._upload
+
+
+def _ask_about(in_the_way: list[str], known: KnownFiles, *, is_merged: bool) -> str:
+    """Say why files are in the way, and what becomes of the keys of a scenario among them."""
+    sentences = []
+    if others := [name for name in in_the_way if name not in known.digests]:
+        sentences.append(f"{', '.join(others)} {'are' if others[1:] else 'is'} there already.")
+    if changed := [name for name in in_the_way if name in known.digests]:
+        sentences.append(f"{', '.join(changed)} {'have' if changed[1:] else 'has'} been changed outside the editor.")
+    if is_merged:
+        sentences.append("The scenario gets the choices of this page, and keeps its other keys and comments.")
+    return " ".join(sentences)
 
 
 def _is_dead_end(view: DraftView) -> bool:

@@ -1,4 +1,4 @@
-"""Derives the floor and its rooms from a reading and the user's corrections. Metres, map frame."""
+"""Derives the floor from a reading and the user's corrections. Metres, map frame."""
 
 from __future__ import annotations
 
@@ -11,12 +11,10 @@ from shapely.geometry.base import BaseGeometry
 
 from launcher.describe.starter.map_origin import describe_origin
 from launcher.editor.doubts import open_doubts
-from launcher.editor.draft import FloorCorrection, PlanDraft, RoomName
+from launcher.editor.draft import FloorCorrection, PlanDraft
 from launcher.editor.reading import KEPT, PlanReading
 from launcher.editor.strokes import shape_of, with_stroke
 from planning.environment import Environment
-from planning.environment.named_rooms import Room, plain_name, room_at
-from planning.environment.room_outlines import RoomOutlines
 from planning.environment.space_parts import NoSpace, find_part
 from protocol.messages import Point
 
@@ -38,6 +36,8 @@ class DrawnSpace:
     """The free space together with the unexplored space; None if the map has no unexplored space."""
     see_through: BaseGeometry
     """The obstacles that stop wheels but not sight."""
+    partitions: BaseGeometry
+    """The obstacles that the user has drawn, with the doors that the user has cut into them."""
     shapes: tuple[BaseGeometry, ...] = ()
     """The area that each stroke covers."""
 
@@ -51,21 +51,10 @@ class FloorSurvey:
     file's rooms and the open doubts."""
     cut_off: tuple[BaseGeometry, ...]
     """The parts of the free space that are cut off from the floor."""
-
-
-@lru_cache(maxsize=KEPT)
-def name_rooms(floor: Environment, names: tuple[RoomName, ...]) -> tuple[Room, ...]:
-    """Return a map's rooms with the user's names applied in order. Names outside the floor are skipped."""
-    if not names:
-        return floor.rooms
-    rooms = list(floor.rooms)
-    outlines = RoomOutlines(floor.polygon)
-    for given in names:
-        known = room_at(rooms, given.position)
-        index = len(rooms) if known is None else rooms.index(known)
-        outline = outlines.around(given.position) if known is None else known.outline
-        rooms[index : index + 1] = [] if outline is None or not plain_name(given.name) else [Room(given.name, outline)]
-    return tuple(rooms)
+    partitions: BaseGeometry
+    """As in :class:`DrawnSpace`."""
+    uncorrected: BaseGeometry
+    """All free space before the first stroke."""
 
 
 def draw_space(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnSpace:
@@ -79,10 +68,10 @@ def draw_space(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> Dr
 def _drawn(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnSpace:
     if not strokes:
         if (floor := reading.floor) is None:
-            return DrawnSpace(shapely.Polygon(), None, shapely.Polygon())
+            return DrawnSpace(shapely.Polygon(), None, shapely.Polygon(), shapely.Polygon())
         free = shapely.union_all([floor.polygon, *floor.cut_off])
         unwalled = None if floor.unwalled is None else floor.unwalled.polygon.union(free)
-        return DrawnSpace(free, unwalled, shapely.union_all([shapely.Polygon(), *floor.see_through]))
+        return DrawnSpace(free, unwalled, shapely.union_all([shapely.Polygon(), *floor.see_through]), shapely.Polygon())
     before = _drawn(reading, strokes[:-1])
     stroke = strokes[-1]
     shape = shape_of(stroke, before.free)
@@ -90,7 +79,12 @@ def _drawn(reading: PlanReading, strokes: tuple[FloorCorrection, ...]) -> DrawnS
     see_through = before.see_through
     if stroke.tool != "keep":
         see_through = see_through.union(shape) if stroke.tool == "clear" else see_through.difference(shape)
-    return DrawnSpace(with_stroke(before.free, stroke, shape), unwalled, see_through, (*before.shapes, shape))
+
+    partitions = before.partitions
+    if stroke.tool not in ("keep", "door"):
+        partitions = partitions.difference(shape) if stroke.tool == "erase" else partitions.union(shape)
+    free = with_stroke(before.free, stroke, shape)
+    return DrawnSpace(free, unwalled, see_through, partitions, (*before.shapes, shape))
 
 
 def survey_draft(draft: PlanDraft, reading: PlanReading) -> FloorSurvey | None:
@@ -114,7 +108,7 @@ def _survey(reading: PlanReading, strokes: tuple[FloorCorrection, ...], base: Po
         floor = floor.with_see_through(areas).with_doubts(doubts)
     inside = floor.polygon.representative_point()
     others = (part for part in shapely.get_parts(space.free) if part.area > _LEAST_M2 and not part.covers(inside))
-    return FloorSurvey(floor, tuple(others))
+    return FloorSurvey(floor, tuple(others), space.partitions, _drawn(reading, ()).free)
 
 
 def _part_of(space: DrawnSpace, base: Point | None, read: Environment | None) -> Environment:

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from msgspec import Struct
 
 from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DraftEdit, DraftView, StoreyEdit
+from launcher.editor.saving import KnownFiles, ScenarioCopy
 from launcher.editor.storeys.building_draft import AnyDraft
 
 
@@ -21,7 +24,9 @@ class WorkerTask(Struct, frozen=True, kw_only=True):
     edit: DraftEdit | StoreyEdit | None = None
     with_team: bool = False
     save_as: str = ""
-    """If this is not empty, the worker also makes the draft's files, and uses this text as the stem of their names."""
+    """If this is not empty, the worker also makes the draft's files. It is the path of the scenario among them."""
+    scenarios: Sequence[ScenarioCopy] = ()
+    """The versions of the user's scenario. The first valid one keeps its other keys."""
 
 
 class WorkerResult(Struct, frozen=True, kw_only=True):
@@ -29,5 +34,9 @@ class WorkerResult(Struct, frozen=True, kw_only=True):
 
     draft: AnyDraft
     view: DraftView
+    opened: KnownFiles = KnownFiles()
+    """The files that the task has opened."""
     files: dict[str, bytes] = {}
     """Contents by name: the maps, their plans and the scenario."""
+    kept: ScenarioCopy | None = None
+    """The version of the user's scenario whose other keys are kept."""

@@ -61,16 +61,17 @@ def _complete(
         if fault := judge_base(floor, base, kind, 1):
             raise NoRoom(fault)
         rough = _count_roughly(floor, kind, radio, base)
-        if fault := judge_base(floor, base, kind, count or rough):
+        count = rough if count is None else count
+        if fault := judge_base(floor, base, kind, count):
             raise NoRoom(fault)
         start = start or choose_places(floor, kind.clear_radius_m, count or rough, base).start
         fault = judge_start(floor, start)
-        fault = fault or judge_together(_as_scenario(floor, kind, radio, base, start, count or rough))
+        fault = fault or judge_together(_as_scenario(floor, kind, radio, base, start, count))
         warnings += describe_doors(floor, base, kind), describe_obstruction(floor, base)
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_NAME}: ")
 
-    team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)
+    team = offer_team(kind, radio, FIELD_COUNT if count is None else count, fault=fault, warnings=warnings)
     return replace(team, rough_count=rough, base=base, start=start)
 
 

@@ -1,7 +1,7 @@
 """Does all geometry for the server: ``python -m launcher.editor.worker FOLDER``.
 
 The worker reads one task from each line of its input. For each task it writes one line, with the result or with the
-reason for a refusal. It puts the pictures for the page into ``FOLDER``.
+reason for a refusal. It puts the pictures for the page, and the copies of opened maps, into ``FOLDER``.
 """
 
 from __future__ import annotations
@@ -13,45 +13,67 @@ import msgspec
 
 from launcher.editor.draft_files import make_files
 from launcher.editor.draft_view import view_draft
+from launcher.editor.editing import floor_of
 from launcher.editor.reading import read_draft
-from launcher.editor.storeys.building_draft import BuildingDraft, shown_plan
+from launcher.editor.saving import KnownFiles, ScenarioCopy
+from launcher.editor.scenario_update import first_valid, update_scenario
+from launcher.editor.sources import copy_sources
+from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, shown_plan
 from launcher.editor.storeys.building_edits import edit_any
 from launcher.editor.storeys.building_files import make_building_files
 from launcher.editor.storeys.building_view import view_building
+from launcher.editor.storeys.laying import stack_draft
 from launcher.editor.storeys.opening import open_file
 from launcher.editor.tasks import WorkerResult, WorkerTask
+from planning.environment import Environment
+from planning.map_files.text_file import split_level
 
 
-def carry_out(task: WorkerTask, pictures: Path) -> WorkerResult:
-    """Carry out a task. Write the draft's picture into the folder ``pictures``, unless the picture is already there.
+def carry_out(task: WorkerTask, scratch: Path) -> WorkerResult:
+    """Carry out a task. The draft's picture and the copies of opened maps go into the private folder ``scratch``.
 
     Raises:
         ValueError: the edit is refused, or the draft cannot be saved. The text is a sentence for the user.
     """
-    draft = task.draft if task.opens is None else open_file(task.opens, task.draft, adds=task.adds)
+    draft = task.draft
+    opened = KnownFiles()
+    if task.opens is not None:
+        draft = open_file(task.opens, task.draft, adds=task.adds)
+        draft, opened = copy_sources(draft, task.draft, split_level(Path(task.opens.file))[0], scratch)
     assert draft is not None
     if task.edit is not None:
         draft = edit_any(draft, task.edit)
+
     if isinstance(draft, BuildingDraft):
         view = view_building(draft, with_team=task.with_team)
     else:
         view = view_draft(draft, with_team=task.with_team)
     picture = read_draft(shown_plan(draft)).picture
-    files = {}
-    if picture is not None and not (pictures / view.picture).exists():
-        (pictures / view.picture).write_bytes(picture.png)
-    if task.save_as and isinstance(draft, BuildingDraft):
-        files = make_building_files(draft, task.save_as)
-    elif task.save_as:
-        files = make_files(shown_plan(draft), task.save_as, pictures / view.picture)
-    return WorkerResult(draft=draft, view=view, files=files)
+    if picture is not None and not (scratch / view.picture).exists():
+        (scratch / view.picture).write_bytes(picture.png)
+
+    kept = first_valid(task.scenarios)
+    files = _make_files(draft, Path(task.save_as), kept, scratch / view.picture) if task.save_as else {}
+    return WorkerResult(draft=draft, view=view, opened=opened, files=files, kept=kept)
 
 
-def _work(pictures: Path) -> None:
+def _make_files(draft: AnyDraft, scenario: Path, kept: ScenarioCopy | None, picture: Path) -> dict[str, bytes]:
+    if isinstance(draft, BuildingDraft):
+        files = make_building_files(draft, scenario.stem)
+        floor: Environment = stack_draft(draft)
+    else:
+        files = make_files(draft, scenario.stem, picture)
+        floor = floor_of(draft)
+    if kept is not None:
+        files[scenario.name] = update_scenario(kept, files[scenario.name], scenario, floor)
+    return files
+
+
+def _work(scratch: Path) -> None:
     for line in sys.stdin.buffer:
         result: WorkerResult | str
         try:
-            result = carry_out(msgspec.json.decode(line, type=WorkerTask), pictures)
+            result = carry_out(msgspec.json.decode(line, type=WorkerTask), scratch)
         except ValueError as problem:
             result = str(problem)
         sys.stdout.buffer.write(msgspec.json.encode(result) + b"\n")

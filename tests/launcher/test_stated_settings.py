@@ -111,9 +111,3 @@ def test_plan_takes_the_scenarios_radius_and_routers_and_says_what_it_ignores(tm
 def test_size_takes_the_scenarios_speeds_and_says_that_it_chooses_the_routes():
     text = printed("size corner.toml --time 0")
     assert "up to 0.3 m/s" in text and "walks at 1.3 m/s" in text and "tours replace the routes" in text
-
-
-def test_new_says_what_the_editor_does_not_take_from_a_scenario(monkeypatch):
-    monkeypatch.setattr("launcher.editor.serving.serve_editor", lambda *_, **__: None)
-    assert "chooses the rest anew" in printed("new corner.json --browser")
-    assert not printed("new l457 --browser")

@@ -3,7 +3,7 @@
 import { drawSmall } from "./drawing.js";
 import { fill, keep, part, setText } from "./lists.js";
 import { beside, instruct, isOpen, STEPS, stepsOf } from "./steps.js";
-import { listed, sentence } from "./words.js";
+import { sentence } from "./words.js";
 
 /** @import {Draft, Reading, Remedy, Sizing, Team, Work} from "./drafts.js" */
 /** @import {Editor} from "./editor.js" */
@@ -16,6 +16,14 @@ const REMEDIES = {
   doors: "Check the doors",
   smaller: "Choose smaller robots",
 };
+
+/** The options of a picture that have a field of their own. */
+export const PICTURE_OPTIONS = ["kind", "walls", "colour", "frame"];
+
+/** Put a command that a sentence has in backticks, for the terminal, into quotes. @param {string} text */
+export function withQuotes(text) {
+  return text.replace(/`(sightline[^`]*)`/g, "“$1”");
+}
 
 /** @param {string} id of an input, a select or a button */
 export function field(id) {
@@ -58,15 +66,14 @@ export function betterPlace(sizing, team) {
  * Write the draft's own values into the forms. This is done only when the values change, so that no typing is lost.
  * @param {Draft} draft
  */
-export function fillForms({ file, levels, level, options, refusal, building }) {
+export function fillForms({ levels, level, options, refusal }) {
   const prompt = level ? [] : [new Option("Choose one", "")];
   const choices = levels.map((name) => new Option(name === "all" ? "All, as a building" : name, name));
   part("level").replaceChildren(...prompt, ...choices);
   field("level").value = level;
   const values = new Map(options);
-  for (const name of ["walls", "colour", "frame"]) readingField(name).value = values.get(name) ?? "";
+  for (const name of PICTURE_OPTIONS) readingField(name).value = values.get(name) ?? "";
   readingField("text").value = values.get("") ?? "";
-  field("name").value = building?.name ?? file.replace(/(\.building)?\.[^.]*$/, "");
   if (!refusal) return;
   part("options").setAttribute("open", "");
   part("controls").scrollTop = 0;
@@ -78,10 +85,14 @@ function showSteps(editor) {
   Object.assign(document.body.dataset, { step, connected });
   setText(part("title"), connected ? STEPS[step].title : "No connection");
   const detail = editor.storeys.hint || instruct(step, sheet.tool, draft);
-  setText(part("detail"), connected ? detail : "This page works while “sightline new” runs in its terminal.");
+  const command = editor.work?.saving.command;
+  const remedy = command
+    ? `Your draft is kept. To go on with it, run: ${command}`
+    : "This page works while “sightline new” runs in its terminal.";
+  setText(part("detail"), connected ? detail : remedy);
   const order = stepsOf(draft);
   keep(part("steps"), order, String, (entry, one) => {
-    const button = buttonOf(entry, () => editor.goTo(one));
+    const button = buttonOf(entry, () => editor.leaveFor(one));
     fill(button, [
       ["i", String(order.indexOf(one) + 1)],
       ["span", STEPS[one].label],
@@ -99,6 +110,7 @@ function showSteps(editor) {
   part("next").hidden = step === "run";
   part("back").hidden = step === "plan";
   field("undo").disabled = !editor.canUndo;
+  field("redo").disabled = !editor.canRedo;
 }
 
 /** @param {Editor} editor */
@@ -111,7 +123,7 @@ function showPlan({ draft, step, ruler }) {
   part("options").hidden ||= !draft || (step === "plan" && (draft.is_picture || !draft.refusal));
   setText(part("choose"), draft ? "Choose another file" : "Choose a file");
   if (draft?.building) setText(part("choose"), "Choose another file for this storey");
-  setText(part("refusal"), draft?.refusal ? `${draft.refusal}.` : "");
+  setText(part("refusal"), draft?.refusal ? `${withQuotes(draft.refusal)}.` : "");
   if (!draft) return;
   setText(part("file"), draft.file);
   setText(part("level-word"), draft.is_picture ? "Page" : "Level");
@@ -194,6 +206,7 @@ function showTeam(editor, team) {
   showChoice("kinds", team.kinds, team.robot, (robot) => editor.send({ kind: "robots", robot }));
   showChoice("radios", team.radios, team.radio, (radio) => editor.send({ kind: "robots", radio }));
   showLines("warnings", team.warnings, "warning");
+  field("count").min = String(Math.min(1, team.count)); // an opened scenario may have no robots
   if (document.activeElement !== part("count")) field("count").value = String(team.count);
   if (document.activeElement !== part("north")) field("north").value = String(team.north_deg ?? "");
   Object.assign(field("heeds"), { checked: team.heeds, disabled: team.is_slow });
@@ -221,26 +234,16 @@ function showChoice(id, choices, chosen, choose) {
 }
 
 /** @param {Work} work @param {Team | null} team */
-function showWork({ busy, compiling, folder, saved, in_the_way, mission, sizing, sizing_fault, report }, team) {
+function showWork({ busy, compiling, mission, sizing, sizing_fault, report }, team) {
   part("busy").hidden = !busy;
   setText(part("busy"), `${busy} …`);
   const once = "Sightline compiles its simulation once after an installation. Trials wait a minute or two for that.";
   setText(part("compiling"), compiling ? once : "");
-  setText(
-    part("saved"),
-    saved.length ? `Saved in ${folder}: ${listed(saved, Infinity)}.` : `Not saved yet. It goes to ${folder}.`,
-  );
-  part("in-the-way").hidden = !in_the_way.length;
-  const are = in_the_way.length > 1 ? "are there already, or were" : "is there already, or was";
-  setText(
-    part("in-the-way-text"),
-    in_the_way.length ? `${listed(in_the_way, Infinity)} ${are} edited. Choose another name, or:` : "",
-  );
   for (const id of ["save", "watch", "size-team"]) field(id).disabled = Boolean(busy || !team || team.fault);
   field("size-team").disabled ||= sizing?.finished === false;
   showLink("mission", mission);
   showLink("report", report);
-  setText(part("sizing-fault"), sizing_fault);
+  setText(part("sizing-fault"), withQuotes(sizing_fault));
   part("sizing").hidden = !sizing;
   if (!sizing) return;
   part("searching").hidden = sizing.finished;
@@ -270,7 +273,7 @@ function showRemedies(editor) {
 function showLines(id, lines, look = "") {
   keep(part(id), lines, String, (entry, line) => {
     entry.className = look;
-    setText(entry, line.replace(/(\d) (?=(m|m²|m\/s|%)(?![a-z]))/g, "$1\u00a0")); // a unit stays with its number
+    setText(entry, withQuotes(line).replace(/(\d) (?=(m|m²|m\/s|%)(?![a-z]))/g, "$1\u00a0")); // a unit stays with its number
   });
 }
 

@@ -98,6 +98,7 @@ export interface Draft {
   readings: Reading[];
   strokes: [tool: Tool | "keep", area: Rings][];
   rooms: Room[];
+  left_out: string[];
   team: Team | null;
   building: Building | null;
 }
@@ -119,18 +120,36 @@ export interface Sizing {
   remedies: Remedy[];
 }
 
+export interface SavingState {
+  name: string;
+  saved: string[];
+  changed: string[];
+  is_edited: boolean;
+  command: string;
+  fault: string;
+}
+
 export interface Work {
   kind: "work";
   busy: string;
   compiling: boolean;
   folder: string;
-  name: string;
-  saved: string[];
+  saving: SavingState;
   in_the_way: string[];
+  question: string;
   mission: string;
   sizing: Sizing | null;
   sizing_fault: string;
   report: string;
 }
 
-export type EditorFrame = Work | { kind: "draft"; draft: Draft | null; can_undo: boolean };
+export interface DraftFrame {
+  kind: "draft";
+  draft: Draft | null;
+  can_undo: boolean;
+  can_redo: boolean;
+  note: string;
+  step: Step | null;
+}
+
+export type EditorFrame = Work | DraftFrame;

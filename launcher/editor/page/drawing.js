@@ -5,11 +5,11 @@ import { drawBase, drawPerson, FONT } from "./map/marks.js";
 import { hatching } from "./map/palette.js";
 import { View } from "./map/view.js";
 import { toPlan } from "./poses.js";
-import { showsTeam } from "./steps.js";
+import { ORDER, showsTeam } from "./steps.js";
 import { distance_m } from "./words.js";
 
-/** @import {Building, Doubt, Draft, Rings, Sizing, Step} from "./drafts.js" */
-/** @import {Label} from "./map/labels.js" */
+/** @import {Building, Doubt, Draft, Rings, Room, Sizing, Step} from "./drafts.js" */
+/** @import {Box, Label} from "./map/labels.js" */
 /** @import {Palette} from "./map/palette.js" */
 /** @import {Sheet} from "./sheet.js" */
 /** @import {Point} from "./types.js" */
@@ -17,6 +17,9 @@ import { distance_m } from "./words.js";
 const DOUBTED = "#e8710a";
 /** @type {Point} */
 const SMALL_PX = [480, 360];
+/** The room that the marker of the base station or of the person needs. */
+const MARKER_PX = 28;
+const TAG_FONT = `600 13px ${FONT}`;
 
 /** @typedef {CanvasRenderingContext2D} Context */
 
@@ -50,6 +53,9 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
   const leftOut = draft.doubts.filter(({ kind }) => kind === "flight" || kind === "lift");
   if (step === "stairs") drawDoubts(context, sheet, leftOut, undefined);
   if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
+  const markers = showsTeam(step) ? [draft.team?.base, draft.team?.start].filter((at) => at != null) : [];
+  const isNamed = ORDER.indexOf(step) >= ORDER.indexOf("rooms");
+  const written = isNamed ? drawRoomNames(context, sheet, draft.rooms, step, markers) : [];
   /** @type {Label[]} */
   const labels = [];
   const shown = draft.building?.storeys[draft.building.shown];
@@ -72,7 +78,7 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
     const at = view.toScreen(onPlan(position));
     if (storey === (shown?.name ?? "")) drawTag(context, String(number), at, colours.broken, colours["on-solid"]);
   }
-  drawLabels(context, labels, colours);
+  drawLabels(context, labels, colours, written);
   if (sheet.sketch) drawSketch(context, sheet, sheet.sketch, !draft.needs_scale);
   else if (step === "scale" && ruler) drawSketch(context, sheet, ruler, ruler === draft.ruler);
   if (sheet.aims) drawCross(context, view.toScreen(view.center), colours.ink);
@@ -106,15 +112,32 @@ function drawFloor(context, { view, colours }, { floor, strokes, rooms, bounds }
     else if (isSolid) paint(area, colours.wall, 0.5);
   }
   paint(floor.see_through, colours.robot, 0.3, colours.robot);
-  if (isChecked || step === "plan") return;
   for (const { outline } of step === "rooms" ? rooms : []) paint([outline], colours.robot, 0.2, colours.robot);
-  for (const { name, outline, middle } of rooms) {
+}
+
+/**
+ * Draw the rooms' names. A name moves above any marker that would cover it.
+ * @param {Context} context
+ * @param {Sheet} sheet
+ * @param {Room[]} rooms
+ * @param {Step} step
+ * @param {Point[]} markers metres
+ * @returns {Box[]} where the names stand
+ */
+function drawRoomNames(context, { view, colours }, rooms, step, markers) {
+  const [fill, ink] = step === "rooms" ? [colours.robot, colours["on-solid"]] : [colours.panel, colours.ink];
+  const upwards = markers.map((at) => view.toScreen(at)).sort((one, other) => other[1] - one[1]);
+  return rooms.flatMap(({ name, outline, middle }) => {
     const xs = outline.map(([x]) => x);
     // On a large floor, names appear as one zooms in.
-    if ((Math.max(...xs) - Math.min(...xs)) * view.scale < 40) continue;
-    const [fill, ink] = step === "rooms" ? [colours.robot, colours["on-solid"]] : [colours.panel, colours.ink];
-    drawTag(context, name, view.toScreen(middle), fill, ink);
-  }
+    if ((Math.max(...xs) - Math.min(...xs)) * view.scale < 40) return [];
+    const at = view.toScreen(middle);
+    const reach = (widthOfTag(context, name) + MARKER_PX) / 2;
+    for (const [x, y] of upwards) {
+      if (Math.abs(x - at[0]) < reach && Math.abs(y - at[1]) < MARKER_PX) at[1] = y - MARKER_PX;
+    }
+    return [drawTag(context, name, at, fill, ink)];
+  });
 }
 
 /**
@@ -248,11 +271,24 @@ function drawCross(context, [x, y], colour) {
   context.restore();
 }
 
-/** @param {Context} context @param {string} text @param {Point} at pixels @param {string} fill @param {string} ink */
+/** @param {Context} context @param {string} text @returns {number} pixels */
+function widthOfTag(context, text) {
+  context.font = TAG_FONT;
+  return Math.max(24, context.measureText(text).width + 14);
+}
+
+/**
+ * @param {Context} context
+ * @param {string} text
+ * @param {Point} at pixels
+ * @param {string} fill
+ * @param {string} ink
+ * @returns {Box}
+ */
 function drawTag(context, text, [x, y], fill, ink) {
   context.save();
-  [context.font, context.textAlign, context.textBaseline] = [`600 13px ${FONT}`, "center", "middle"];
-  const width = Math.max(24, context.measureText(text).width + 14);
+  [context.font, context.textAlign, context.textBaseline] = [TAG_FONT, "center", "middle"];
+  const width = widthOfTag(context, text);
   context.beginPath();
   context.roundRect(x - width / 2, y - 12, width, 24, 12);
   context.fillStyle = fill;
@@ -260,4 +296,5 @@ function drawTag(context, text, [x, y], fill, ink) {
   context.fillStyle = ink;
   context.fillText(text, x, y + 0.5);
   context.restore();
+  return [x - width / 2, y - 12, x + width / 2, y + 12];
 }

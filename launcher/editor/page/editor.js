@@ -1,12 +1,13 @@
 /** The editor's page. The server keeps the draft; the page keeps only the step, the view and unfinished gestures. */
 
-import { betterPlace, field, fillForms, readingField, showControls } from "./controls.js";
+import { betterPlace, field, fillForms, PICTURE_OPTIONS, readingField, showControls, withQuotes } from "./controls.js";
 import { Doubts } from "./doubts.js";
 import { drawDraft } from "./drawing.js";
 import { Feed } from "./feed.js";
 import { fill, part } from "./lists.js";
 import { showScale } from "./map/scale.js";
 import { toBuilding, toPlan } from "./poses.js";
+import { Saving } from "./saving.js";
 import { Sheet } from "./sheet.js";
 import { beside, firstStep, isOpen, ORDER, STEPS, showsTeam } from "./steps.js";
 import { Storeys } from "./storeys.js";
@@ -16,7 +17,7 @@ import { sentence } from "./words.js";
 /** @import {Draft, EditorFrame, Option, Remedy, Step, Tool, Work} from "./drafts.js" */
 /** @import {Answer, Point} from "./types.js" */
 
-/** A refusal is shown for this long, or until the next request. */
+/** A note is shown for this long, or until the next request. */
 const NOTE_MS = 10000;
 
 export class Editor {
@@ -27,6 +28,7 @@ export class Editor {
   /** @type {Step} */
   step = "plan";
   canUndo = false;
+  canRedo = false;
   connected = false;
   /** @type {[Point, Point] | null} the ends of the ruler, until the user has given their distance */
   ruler = null;
@@ -45,17 +47,17 @@ export class Editor {
   );
   picture = new Image();
   storeys = new Storeys(this);
+  #saving = new Saving(this);
   #doubts = new Doubts(this);
   /** @type {Point | null} a position in the room whose name is being typed */
   #naming = null;
-  /** @type {"watch" | "size" | null} the action that was asked for with the last save */
-  #then = null;
   #asksTeam = false;
 
   begin() {
     this.picture.onload = () => this.show();
     this.#doubts.listen();
     this.storeys.listen();
+    this.#saving.listen();
     this.#listenToFiles();
     this.#listenToTools();
     this.#listenToForms();
@@ -73,10 +75,21 @@ export class Editor {
     this.show();
   }
 
+  /** Go to a step that the user has chosen, unless that would drop a value unseen. @param {Step | undefined} step */
+  leaveFor(step) {
+    if (this.isFilledIn()) this.goTo(step);
+  }
+
+  /** Whether all visible fields are valid. Otherwise the first invalid field says why. */
+  isFilledIn() {
+    const fields = [...part("controls").querySelectorAll("input")];
+    return fields.every((one) => one.id === "name" || !one.checkVisibility() || one.reportValidity());
+  }
+
   /**
    * Send a request. If it is refused, show the reason.
    * @param {object} request
-   * @param {boolean} keepsNote whether the last refusal stays
+   * @param {boolean} keepsNote whether the last note stays
    * @returns {Promise<boolean>}
    */
   async send(request, keepsNote = false) {
@@ -103,50 +116,67 @@ export class Editor {
       if (!known) part("time").append(new Option(`${time_s / 60} min`, String(time_s)));
       field("time").value = String(time_s);
     }
-    this.#save("size");
+    this.#saving.save("size");
   }
 
   /** Accept the recommended number of robots, and the position of the base station that this number assumes. */
   async #adopt() {
     const [count, place] = [this.work?.sizing?.robots ?? null, betterPlace(this.work?.sizing, this.draft?.team)];
     const request = place ? { kind: "answer", base: place.position, start: place.start } : { kind: "robots" };
-    if (await this.send({ ...request, count })) this.#save(null);
+    if (await this.send({ ...request, count })) this.#saving.save(null);
   }
 
   /** @param {Pick<Answer, "accepted" | "text">} answer */
   #note({ accepted, text }) {
-    if (accepted) return true;
+    // A file's name keeps its letters.
+    if (!accepted) this.#tell(withQuotes(/^\S+\.\w/.test(text) ? text : sentence(text)), "refused");
+    return accepted;
+  }
+
+  /** @param {string} text @param {"refused" | "done"} look */
+  #tell(text, look) {
     const note = document.createElement("li");
-    note.className = "refused";
-    fill(note, [["span", /^\S+\.\w/.test(text) ? text : sentence(text)]]); // a file's name keeps its letters
+    note.className = look;
+    fill(note, [["span", text]]);
     part("notes").replaceChildren(note);
     setTimeout(() => note.remove(), NOTE_MS);
-    return false;
   }
 
   /** @param {EditorFrame} frame */
   #take(frame) {
     if (frame.kind === "work") {
-      if (frame.name && frame.name !== this.work?.name) field("name").value = frame.name;
+      const { name } = frame.saving;
+      if (name !== this.work?.saving.name) field("name").value = name;
       this.work = frame;
       return this.show();
     }
-    const [before, { draft }] = [this.draft, frame];
-    [this.draft, this.canUndo, this.#asksTeam] = [draft, frame.can_undo, false];
+    this.canUndo = frame.can_undo;
+    this.canRedo = frame.can_redo;
+    this.#takeDraft(frame.draft);
+    if (frame.step && frame.step !== this.step && isOpen(frame.step, frame.draft)) this.goTo(frame.step);
+    if (frame.note) this.#tell(frame.note, "done");
+  }
+
+  /** @param {Draft | null} draft */
+  #takeDraft(draft) {
+    const before = this.draft;
+    this.draft = draft;
+    this.#asksTeam = false;
     if (!draft) return this.goTo("plan");
     const reading = (/** @type {Draft | null} */ one) =>
       JSON.stringify([one?.file, one?.level, one?.options, one?.building?.shown]);
     if (reading(draft) !== reading(before)) {
-      const [name, { view }] = [field("name").value, this.sheet];
+      const { view } = this.sheet;
       fillForms(draft);
       this.#doubts.restart();
-      field("name").value = this.work?.name || field("name").value;
       const [from, to] = [before, draft].map((one) => one?.building?.storeys[one.building.shown].pose);
-      if (from && to && before?.building?.name === draft.building?.name) field("name").value = name;
       // The view stays at the same place of the building, where the user looks for the other end of the stairs.
       if (from && to && this.step === "stairs") view.center = toPlan(to, toBuilding(from, view.center));
       else view.whole = true;
       this.ruler = null;
+    }
+    if (!field("name").value || (before && offeredName(draft) !== offeredName(before))) {
+      field("name").value = this.work?.saving.name || offeredName(draft);
     }
     if (draft.picture && draft.picture !== before?.picture) this.picture.src = draft.picture;
     const reloaded = ORDER.find((step) => `#${step}` === location.hash && step !== "plan");
@@ -175,10 +205,11 @@ export class Editor {
     showControls(this);
     this.storeys.show();
     this.#doubts.show();
+    this.#saving.show();
     this.sheet.touch();
     if (showsTeam(this.step) && this.connected && this.draft?.floor && !this.draft.team && !this.#asksTeam) {
       this.#asksTeam = true;
-      this.send({ kind: "do", what: "team" });
+      this.send({ kind: "do", what: "team" }, true);
     }
   }
 
@@ -257,19 +288,10 @@ export class Editor {
     if (!files.length) return;
     part("notes").replaceChildren();
     const isOpened = this.#note(await upload(files, (request) => this.#feed.request(request), what));
-    if (isOpened && this.draft) this.goTo(firstStep(this.draft));
-  }
-
-  /** @param {"watch" | "size" | null} then @param {string[]} replaces */
-  async #save(then, replaces = []) {
-    if (!field("name").reportValidity()) return;
-    this.#then = then;
-    // Browsers open a tab only directly after a click. So the tab opens now, and gets the console's address later.
-    const tab = then === "watch" ? window.open("starting.html") : null;
-    const [name, time_s] = [field("name").value, Number(field("time").value)];
-    const isDone = await this.send({ kind: "save", name, then, time_s, replaces });
-    if (isDone && this.work?.mission) tab?.location.replace(this.work.mission);
-    else tab?.close();
+    if (!isOpened || !this.draft) return;
+    const notes = [...part("notes").children]; // they tell what has become of the previous plan
+    this.goTo(firstStep(this.draft));
+    part("notes").replaceChildren(...notes);
   }
 
   #listenToFiles() {
@@ -303,17 +325,17 @@ export class Editor {
     part("farther").onclick = () => this.sheet.zoom(1 / 1.5);
     part("whole").onclick = () => this.sheet.fit();
     part("undo").onclick = () => this.send({ kind: "do", what: "undo" });
-    part("next").onclick = () => this.goTo(beside(this.step, 1, this.draft));
-    part("back").onclick = () => this.goTo(beside(this.step, -1, this.draft));
-    part("watch").onclick = () => this.#save("watch");
-    part("size-team").onclick = () => this.#save("size");
-    part("replace").onclick = () => this.#save(this.#then, this.work?.in_the_way);
+    part("redo").onclick = () => this.send({ kind: "do", what: "redo" });
+    part("next").onclick = () => this.leaveFor(beside(this.step, 1, this.draft));
+    part("back").onclick = () => this.leaveFor(beside(this.step, -1, this.draft));
     part("finish").onclick = () => this.send({ kind: "do", what: "finish" });
     part("adopt").onclick = () => this.#adopt();
-    window.onkeydown = ({ key, ctrlKey, metaKey, target }) => {
+    window.onkeydown = ({ key, ctrlKey, metaKey, shiftKey, target }) => {
       if (key === "Escape") this.#endName(false);
       if (key === "Escape") this.storeys.cancel();
-      if (key === "z" && (ctrlKey || metaKey) && !(target instanceof HTMLInputElement)) part("undo").click();
+      if (!(ctrlKey || metaKey) || target instanceof HTMLInputElement) return;
+      if (key.toLowerCase() === "z") part(shiftKey ? "redo" : "undo").click();
+      if (key === "y") part("redo").click();
     };
   }
 
@@ -326,7 +348,6 @@ export class Editor {
     onSubmit("measure", () => this.#setScale());
     onSubmit("reading", () => this.#readAgain());
     onSubmit("naming", () => part("sheet").focus());
-    onSubmit("saving", () => this.#save(null));
     part("room-name").onblur = () => this.#endName(true);
     part("level").onchange = () => this.#readAgain();
     part("heeds").onchange = () => this.send({ kind: "robots", heeds: field("heeds").checked });
@@ -351,9 +372,14 @@ export class Editor {
 
   #readAgain() {
     if (!this.draft) return;
-    const keys = this.draft.is_picture ? ["walls", "colour", "frame"] : [""];
+    const keys = this.draft.is_picture ? PICTURE_OPTIONS : [""];
     this.readWith(keys.map((key) => [key, readingField(key || "text").value.trim()]));
   }
+}
+
+/** The name that is offered for a draft's files. @param {Draft} draft */
+function offeredName({ building, file }) {
+  return building?.name ?? file.replace(/(\.building)?\.[^.]*$/, "");
 }
 
 /** Whether a position lies within an odd number of rings. @param {Point[][]} rings @param {Point} position */

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from typing import TypeAlias
 
 from msgspec import Struct
@@ -91,3 +92,20 @@ AnyDraft: TypeAlias = PlanDraft | BuildingDraft
 def shown_plan(draft: AnyDraft) -> PlanDraft:
     """The plan that the page shows."""
     return draft.storey.plan if isinstance(draft, BuildingDraft) else draft
+
+
+def plans_of(draft: AnyDraft) -> list[PlanDraft]:
+    """The plan of each storey, or the only plan."""
+    return [storey.plan for storey in draft.storeys] if isinstance(draft, BuildingDraft) else [draft]
+
+
+def with_plans(draft: AnyDraft, plans: Sequence[PlanDraft]) -> AnyDraft:
+    """Return a draft with other plans, which are in the order of :func:`plans_of`."""
+    if isinstance(draft, PlanDraft):
+        return plans[0]
+    return replace(draft, storeys=tuple(replace(it, plan=plan) for it, plan in zip(draft.storeys, plans, strict=True)))
+
+
+def showing(draft: AnyDraft, number: int) -> AnyDraft:
+    """Return a draft that shows the storey ``number``, if it has such a storey."""
+    return replace(draft, shown=number) if isinstance(draft, BuildingDraft) and number < len(draft.storeys) else draft

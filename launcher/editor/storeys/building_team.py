@@ -110,6 +110,7 @@ def _choose(
         assert reach.chains is not None
         answer = reach.answer_roughly()
         rough = answer.robots
+        count = rough if count is None else count
         warnings += describe_doors(own, base, kind), describe_obstruction(floor, base)
         warnings += [
             f"Chains of these robots reach {int(100.0 * one.reached)} % of the storey “{one.name}”."
@@ -119,10 +120,9 @@ def _choose(
             if one.reached < _LEAST_REACHED_SHARE
         ]
 
-        drafted = draft_scenario(ground, base, start, kind, radio)
-        drafted = replace(drafted, robots=replace(drafted.robots, count=count or rough))
+        drafted = draft_scenario(ground, base, start, kind, radio, count)
         drafted = with_starts(drafted, ground, reach.chains.wanted)
-        around_base = (count or rough) if kind.climbs else 0
+        around_base = count if kind.climbs else 0
         if fault := judge_base(own, base, kind, around_base):
             raise NoRoom(fault)
         if fault := judge_together(OpenedScenario(_FILE, drafted, ground)):
@@ -130,11 +130,11 @@ def _choose(
         scenario = drafted
         starts = drafted.robots.starts
         shares = describe_shares(count_starts(building, starts)) if starts else ""
-        warnings.append(describe_left_out(drafted, ground, reach.chains))
+        warnings.append(describe_left_out(drafted, ground, reach.chains) if count else "")
     except (NoRoom, ScenarioFault) as problem:
         fault = str(problem).removeprefix(f"{_FILE}: ")
 
-    team = offer_team(kind, radio, count or rough or FIELD_COUNT, fault=fault, warnings=warnings)
+    team = offer_team(kind, radio, FIELD_COUNT if count is None else count, fault=fault, warnings=warnings)
     team = replace(team, rough_count=rough, base=base, start=start, shares=shares)
     return BuildingTeam(team, None if base is None else building.storey_of(base), scenario)
 

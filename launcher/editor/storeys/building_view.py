@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from launcher.describe.starter.storey_ways import find_arrivals
 from launcher.editor.draft import EditRefused
-from launcher.editor.draft_view import rings_of, view_draft
+from launcher.editor.draft_view import find_left_out, rings_of, view_draft
 from launcher.editor.messages import BuildingView, DraftTeam, DraftView, StairsView, StoreyView
 from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft, turn_north
 from launcher.editor.storeys.building_team import choose_team
@@ -64,7 +64,9 @@ def view_building(draft: BuildingDraft, *, with_team: bool) -> DraftView:
     )
 
     doubts = [*compress(view.doubts, are_open[draft.shown])]
-    return replace(view, building=whole, doubts=doubts, team=_view_team(draft) if with_team and view.floor else None)
+    left_out = [name for one in draft.storeys for name in find_left_out(one.plan)]
+    team = _view_team(draft) if with_team and view.floor else None
+    return replace(view, building=whole, doubts=doubts, left_out=left_out, team=team)
 
 
 def _find_open(storey: StoreyDraft, building: Building | None, number: int) -> list[bool]:

@@ -13,8 +13,9 @@ import shapely
 from launcher.describe.starter.map_origin import describe_origin
 from launcher.editor.draft import EditRefused, RoomName
 from launcher.editor.reading import read_draft
+from launcher.editor.rooms import name_rooms
 from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft, StoreyPose
-from launcher.editor.survey import name_rooms, survey_draft
+from launcher.editor.survey import FloorSurvey, survey_draft
 from planning.arrays import Floats
 from planning.building_limits import MOST_STOREYS
 from planning.environment import Environment
@@ -29,7 +30,7 @@ _NAME: Final = "building"
 def lay_storey(storey: StoreyDraft) -> Environment | None:
     """A storey's map as it would be saved, without its plan; metres, building's frame. None if it has no floor."""
     survey = survey_draft(storey.plan, read_draft(storey.plan))
-    return None if survey is None else _lay(survey.floor, storey.plan.names, storey.pose, storey.name)
+    return None if survey is None else _lay(survey, storey.plan.names, storey.pose, storey.name)
 
 
 def stack_draft(draft: BuildingDraft) -> BuildingFloor:
@@ -55,7 +56,9 @@ _stack = lru_cache(maxsize=4)(stack)
 
 
 @lru_cache(maxsize=2 * MOST_STOREYS)
-def _lay(floor: Environment, names: tuple[RoomName, ...], pose: StoreyPose, name: str) -> Environment:
+def _lay(survey: FloorSurvey, names: tuple[RoomName, ...], pose: StoreyPose, name: str) -> Environment:
+    floor = survey.floor
+
     def moved(points: Floats) -> Floats:
         return np.column_stack(pose.to_building(points.T))  # type: ignore[arg-type]
 
@@ -65,7 +68,7 @@ def _lay(floor: Environment, names: tuple[RoomName, ...], pose: StoreyPose, name
 
     return (
         bounded(floor, floor.unwalled and bounded(floor.unwalled, None))
-        .with_rooms([Room(room.name, moved(room.outline)) for room in name_rooms(floor, names)])
+        .with_rooms([Room(room.name, moved(room.outline)) for room in name_rooms(survey, names).kept])
         .with_doubts([replace(doubt, shape=shapely.transform(doubt.shape, moved)) for doubt in floor.doubts])
         .with_see_through([shapely.transform(area, moved) for area in floor.see_through])
     )

@@ -27,9 +27,10 @@ from launcher.editor.messages import (
     TakeAnswer,
 )
 from launcher.editor.reading import read_draft
-from launcher.editor.saving import SavedFiles
+from launcher.editor.saving import KnownFiles, SavedFiles
 from launcher.editor.strokes import shape_of
 from planning.environment import Environment
+from planning.environment.named_rooms import room_at
 from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw
 from tests.planning.map_files.printed_plans import floor_of as printed_floor
 
@@ -131,7 +132,7 @@ def test_a_file_with_levels_offers_them_and_a_refusal_names_no_folder(tmp_path: 
     assert read_draft(opened(tmp_path / "torn.png")).refusal.startswith("torn.png: this picture cannot be read")
 
 
-def test_a_saved_draft_is_opened_again_with_rooms_team_and_edits_by_hand(hall: PlanDraft, tmp_path: Path) -> None:
+def test_a_saved_draft_is_opened_again_with_rooms_and_team(hall: PlanDraft, tmp_path: Path) -> None:
     draft = hall
     for edit in (
         WALL,
@@ -144,14 +145,52 @@ def test_a_saved_draft_is_opened_again_with_rooms_team_and_edits_by_hand(hall: P
         ChooseRobots(robot="turtlebot4", count=3),
     ):
         draft = edit_draft(draft, edit)
-    SavedFiles(tmp_path).write(make_files(draft, "site", tmp_path))
+    SavedFiles(tmp_path, KnownFiles()).write(make_files(draft, "site", tmp_path))
     (room,) = Environment.load(tmp_path / "site.json").rooms
     assert room.name == 'The "lab"' and room.polygon.area == pytest.approx(3.94 * 6, abs=0.2)
-    scenario = tmp_path / "site.toml"
-    scenario.write_text(scenario.read_text() + "# my own remark\n")
     again = opened(tmp_path / "site.json")
     assert (again.base, again.robot, again.count) == ((2.0, 2.0), "turtlebot4", 3)
     assert make_files(again, "site", tmp_path) == {file.name: file.read_bytes() for file in tmp_path.glob("site.*")}
+
+
+def named(draft: PlanDraft, *positions: tuple[float, float]) -> list[str | None]:
+    """The names that an alarm would give to some positions on the saved map."""
+    file = Path(draft.file).with_name("named.json")
+    file.write_bytes(make_files(draft, "named", file.parent)[file.name])
+    return [room and room.name for room in (room_at(Environment.load(file).rooms, at) for at in positions)]
+
+
+@pytest.mark.parametrize("width_m", [1.4, 6.0])
+@pytest.mark.parametrize("old", ["Corridor 1", None])
+def test_a_wall_with_a_door_divides_a_room(tmp_path: Path, width_m: float, old: str | None) -> None:
+    outline = [[0, 0], [20, 0], [20, width_m], [0, width_m]]
+    rooms = [{"name": old, "outline": outline}] if old else []
+    (tmp_path / "corridor.json").write_text(json.dumps({"outer": outline, "rooms": rooms}))
+    draft = opened(tmp_path / "corridor.json")
+    for edit in (
+        ChooseRobots(count=1),
+        AddStroke(stroke=Stroke("wall", (8.0, 0.0), (8.0, width_m))),
+        AddStroke(stroke=Stroke("door", (8.0, 0.7), (8.0, 0.7))),
+        NameRoom(room=RoomName((2.0, 0.7), "West")),
+    ):
+        draft = edit_draft(draft, edit)
+    assert named(draft, (1, 0.7), (7.5, 0.7), (8.5, 0.7), (19, 0.7)) == ["West", "West", old, old]
+    with pytest.raises(EditRefused, match="Another room is named “West”"):
+        edit_draft(draft, NameRoom(room=RoomName((12.0, 0.7), " West")))
+
+
+def test_a_named_room_without_floor_is_listed_as_left_out(hall: PlanDraft, tmp_path: Path) -> None:
+    def left_out(draft: PlanDraft, stroke: Stroke) -> list[str]:
+        return view_draft(edit_draft(draft, AddStroke(stroke=stroke)), with_team=False).left_out
+
+    draft = hall
+    for edit in (WALL, DOOR, *(NameRoom(room=RoomName((10.0, 2.0), name)) for name in ("Shed", "Shop"))):
+        draft = edit_draft(draft, edit)
+    assert named(draft, (10, 2)) == ["Shop"]
+    for one in (draft, opened(tmp_path / "named.json")):
+        assert view_draft(one, with_team=False).left_out == []
+        assert left_out(one, Stroke("wall", (8.0, 2.0), (8.0, 4.0))) == ["Shop"]
+        assert left_out(one, Stroke("block", (8.0, 0.0), (12.0, 6.0))) == ["Shop"]
 
 
 def test_a_see_through_box_stops_wheels_but_not_sight_and_is_saved(hall: PlanDraft, tmp_path: Path) -> None:
@@ -209,7 +248,7 @@ def test_the_warning_of_a_small_floor_goes_when_its_rooms_have_doors(tmp_path: P
 def test_a_saved_position_stays_a_suggestion_until_the_user_takes_one(hall: PlanDraft, tmp_path: Path) -> None:
     def saved(draft: PlanDraft) -> tuple[bool, bool, int]:
         files = make_files(draft, "saved", tmp_path)
-        SavedFiles(tmp_path).write(files)
+        SavedFiles(tmp_path, KnownFiles()).write(files)
         scenario = parse_scenario(files["saved.toml"].decode(), tmp_path / "saved.toml")
         return scenario.base.is_suggested, scenario.agent.heeds, scenario.robot_count
 

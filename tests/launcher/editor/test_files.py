@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from launcher.editor.draft import EditRefused
-from launcher.editor.saving import SavedFiles
+from launcher.editor.saving import KnownFiles, SavedFiles
+from launcher.editor.serving import serve_editor
 from launcher.editor.uploads import Upload
 
 
@@ -36,14 +37,26 @@ def test_an_upload_is_bounded_and_whole_and_a_grid_is_read_by_its_yaml(tmp_path:
 
 
 def test_only_files_that_the_editor_has_written_are_replaced_unasked(tmp_path: Path) -> None:
-    saved = SavedFiles(tmp_path)
+    saved = SavedFiles(tmp_path, KnownFiles())
     (tmp_path / "theirs.json").write_bytes(b"theirs")
     (tmp_path / "link.json").symlink_to("absent")
     assert saved.in_the_way({"theirs.json": b"1", "link.json": b"1", "a.toml": b"1"}) == ["theirs.json", "link.json"]
     saved.write({"a.toml": b"1", "a.json": b"1"})
     (tmp_path / "a.toml").write_bytes(b"edited by hand")
     assert saved.in_the_way({"a.toml": b"2", "a.json": b"2"}) == ["a.toml"]
-    only_the_map = {"a.toml": b"1", "a.json": b"2"}
-    assert saved.in_the_way(only_the_map) == []
-    saved.write(only_the_map)
-    assert [(tmp_path / name).read_bytes() for name in only_the_map] == [b"edited by hand", b"2"]
+    assert saved.in_the_way({"a.toml": b"1", "a.json": b"2"}) == ["a.toml"]
+    assert saved.in_the_way({"a.toml": b"edited by hand", "a.json": b"2"}) == []
+
+
+def test_a_save_that_fails_replaces_no_file(tmp_path: Path) -> None:
+    saved = SavedFiles(tmp_path, KnownFiles())
+    saved.write({"a.toml": b"1"})
+    with pytest.raises(OSError):
+        saved.write({"a.toml": b"2", "a" * 300: b"2"})
+    assert (tmp_path / "a.toml").read_bytes() == b"1"
+
+
+def test_a_folder_that_cannot_be_written_is_refused_before_any_work(tmp_path: Path) -> None:
+    (tmp_path / "file").touch()  # permissions would not stop root
+    with pytest.raises(EditRefused, match=r"file/site cannot be written .*another --folder"):
+        serve_editor(None, tmp_path / "file" / "site")

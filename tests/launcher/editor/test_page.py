@@ -318,3 +318,72 @@ def test_a_dropped_model_leads_from_doubt_to_doubt_and_gets_a_lift(page: Page, t
         ["9 m² of 'Hall U' have no floor at the height of this storey, and were left out"],
     ]
     assert not floor.drawn[0].contains([(2.1, 6)])[0]
+
+
+@pytest.mark.long
+def test_no_work_is_lost_and_each_step_says_whether_it_is_saved(page: Page, tmp_path: Path) -> None:  # noqa: F811
+    def shows(selector: str, text: str) -> None:
+        expect(page.locator(selector)).to_contain_text(text, timeout=2 * PATIENCE_MS)
+        expect(page.locator("#busy")).to_be_hidden(timeout=PATIENCE_MS)
+
+    def name_room(position: tuple[float, float], name: str) -> None:
+        page.click("#steps >> text=Rooms")
+        page.wait_for_timeout(300)
+        page.mouse.click(*find_sheet(page, 12.0)(*position))
+        page.keyboard.type(f"{name}\n")
+        shows("#rooms", name)
+
+    hall = {"name": "hall.json", "mimeType": "text/plain", "buffer": b'{"outer": [[0, 0], [12, 0], [12, 6], [0, 6]]}'}
+    with running(tmp_path) as command:
+        assert command.stdout is not None
+        page.goto(command.stdout.readline().split()[-1])
+        shows("#title", "Choose the plan")
+        page.set_input_files("#files", hall)
+        shows("#state", "No changes yet")
+        name_room((10, 3), "Shop")
+        shows("#state", "Not saved yet")
+
+        page.click("#next")
+        page.fill("#north", "450")
+        page.click("#next")
+        expect(page.locator("#north")).to_be_focused()
+        page.fill("#north", "90")
+        page.click("#next")
+        shows("#title", "Choose the robots")
+        page.click("#undo")
+        shows("#notes", "Undone: north")
+        shows("#title", "Place base station")
+        expect(page.locator("#north")).to_have_value("")
+        page.click("#redo")
+        expect(page.locator("#north")).to_have_value("90", timeout=PATIENCE_MS)
+    shows("#detail", "sightline new hall.draft")  # the command was killed
+
+    with running(tmp_path, "hall.draft") as command:
+        assert command.stdout is not None
+        page.goto(command.stdout.readline().split()[-1])
+        shows("#title", "Check the floor")
+        page.click("#save-now")
+        shows("#state", "Saved as hall.")
+        assert tomllib.loads((tmp_path / "hall.toml").read_text())["north_deg"] == 90
+        assert not (tmp_path / "hall.draft").exists()
+
+        (tmp_path / "hall.json").write_text("another map")
+        shows("#state", "Changed outside the editor: hall.json")
+        at = find_sheet(page, 12.0)
+        page.click("button[data-tool=wall]")
+        page.mouse.click(*at(8, 0.2))
+        page.mouse.click(*at(8, 5.8))
+        shows("#left-out", "“Shop”")
+        page.click("#save-now")
+        shows("#in-the-way", "hall.json has been changed outside the editor")
+        page.click("#replace")
+        shows("#state", "Saved as hall, without “Shop”")
+        page.reload()
+        shows("#state", "Saved as hall, without “Shop”")
+
+        name_room((2, 3), "Hall")
+        page.set_viewport_size({"width": 320, "height": 568})
+        page.click("#steps >> text=Floor")
+        expect(page.locator("button[data-tool=clear]")).to_be_in_viewport(ratio=1)
+        command.send_signal(signal.SIGINT)
+        assert command.communicate()[0].endswith("go on with: sightline new hall.draft\n")
