@@ -6,7 +6,7 @@ A file is replaced unasked only if it holds exactly what the editor has opened o
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 
 from msgspec import Struct
@@ -66,12 +66,25 @@ class SavedFiles:
         """
         if (latest := self.known.scenario) is None:
             return []
-        return [*filter(None, map(self.read_scenario, (name, Path(latest.file).name))), latest]
+        return [*filter(None, map(self._read_scenario, (name, Path(latest.file).name))), latest]
 
-    def read_scenario(self, name: str) -> ScenarioCopy | None:
-        """What a scenario holds now; None unless the editor has opened or written that file, and it still exists."""
-        file = self.folder / name
-        return ScenarioCopy(str(file), file.read_bytes()) if name in self.known.digests and file.is_file() else None
+    def explain(self, in_the_way: Sequence[str], kept: ScenarioCopy | None) -> str:
+        """Say why files are in the way. ``kept`` is the one of :meth:`scenarios` whose keys the save would keep."""
+        others = [name for name in in_the_way if name not in self.known.digests]
+        changed = [name for name in in_the_way if name in self.known.digests]
+
+        sentences = []
+        if others:
+            sentences.append(f"{', '.join(others)} {'are' if len(others) > 1 else 'is'} there already.")
+        if changed:
+            verb = "have" if len(changed) > 1 else "has"
+            sentences.append(f"{', '.join(changed)} {verb} been changed outside the editor.")
+        for name in changed:
+            if name.endswith(".toml") and kept == self._read_scenario(name):
+                sentences.append("The scenario gets the choices of this page, and keeps its other keys and comments.")
+            elif name.endswith(".toml"):
+                sentences.append(f"{name} is not a valid scenario now, so those changes would be lost.")
+        return " ".join(sentences)
 
     def write(self, files: Mapping[str, bytes]) -> None:
         """Write contents by file name. No file is replaced before all contents are on the disk.
@@ -95,6 +108,11 @@ class SavedFiles:
         digests = self.known.digests | {name: digest_of(content) for name, content in files.items()}
         scenarios = (ScenarioCopy(str(self.folder / name), files[name]) for name in files if name.endswith(".toml"))
         self.known = KnownFiles(digests=digests, scenario=next(scenarios, self.known.scenario))
+
+    def _read_scenario(self, name: str) -> ScenarioCopy | None:
+        """What a scenario holds now; None unless the editor has opened or written that file, and it still exists."""
+        file = self.folder / name
+        return ScenarioCopy(str(file), file.read_bytes()) if name in self.known.digests and file.is_file() else None
 
     def _differing(self, files: Mapping[str, bytes]) -> list[str]:
         return [name for name, content in files.items() if not _holds(self.folder / name, digest_of(content))]

@@ -38,7 +38,7 @@ from launcher.editor.messages import (
     UploadPiece,
     WorkFrame,
 )
-from launcher.editor.saving import KnownFiles, SavedFiles
+from launcher.editor.saving import SavedFiles
 from launcher.editor.tasks import WorkerResult, WorkerTask
 from launcher.editor.trials import ScenarioTrials
 from launcher.editor.uploads import Upload, file_name
@@ -210,11 +210,10 @@ class EditorSession:
             if request.then == "size" and files.is_foreign(f"{name}.html"):
                 in_the_way.append(f"{name}.html")
             if not set(in_the_way) <= set(request.replaces):
-                is_merged = scenario.name in in_the_way and result.kept == files.read_scenario(scenario.name)
-                question = _ask_about(in_the_way, files.known, is_merged=is_merged and result.kept is not None)
+                question = files.explain(in_the_way, result.kept)
                 self._tell_saving()
                 self._tell(in_the_way=tuple(in_the_way), question=question)
-                raise EditRefused("Nothing was saved, because other files have this name.")
+                raise EditRefused(f"Nothing was saved. {question}")
 
             present.document.save(present.draft, name, result.files)
             self._tell_saving()
@@ -312,18 +311,6 @@ class EditorSession:
         if self._upload is None:
             raise EditRefused("The files have not arrived. Drop them again.")
         return self._upload
-
-
-def _ask_about(in_the_way: list[str], known: KnownFiles, *, is_merged: bool) -> str:
-    """Say why files are in the way, and what becomes of the keys of a scenario among them."""
-    sentences = []
-    if others := [name for name in in_the_way if name not in known.digests]:
-        sentences.append(f"{', '.join(others)} {'are' if others[1:] else 'is'} there already.")
-    if changed := [name for name in in_the_way if name in known.digests]:
-        sentences.append(f"{', '.join(changed)} {'have' if changed[1:] else 'has'} been changed outside the editor.")
-    if is_merged:
-        sentences.append("The scenario gets the choices of this page, and keeps its other keys and comments.")
-    return " ".join(sentences)
 
 
 def _is_dead_end(view: DraftView) -> bool:

@@ -52,10 +52,10 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
   if (step === "floor") drawDoubts(context, sheet, draft.doubts, asked);
   const leftOut = draft.doubts.filter(({ kind }) => kind === "flight" || kind === "lift");
   if (step === "stairs") drawDoubts(context, sheet, leftOut, undefined);
-  if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
   const markers = showsTeam(step) ? [draft.team?.base, draft.team?.start].filter((at) => at != null) : [];
   const isNamed = ORDER.indexOf(step) >= ORDER.indexOf("rooms");
   const written = isNamed ? drawRoomNames(context, sheet, draft.rooms, step, markers) : [];
+  if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
   /** @type {Label[]} */
   const labels = [];
   const shown = draft.building?.storeys[draft.building.shown];

@@ -111,6 +111,17 @@ def test_edits_keep_their_place_on_the_picture_when_the_scale_changes(tmp_path: 
     assert (shapely.Polygon(view.rooms[0].outline) ^ between_walls).area < 0.05 * between_walls.area
 
 
+def test_a_picture_is_read_as_a_laser_map_on_request(tmp_path: Path) -> None:
+    picture = Image.new("RGB", (300, 200), "black")
+    picture.paste("white", (50, 50, 250, 150))
+    picture.save(tmp_path / "scan.png")
+    options = (("resolution", "0.05"), ("kind", "laser"))
+    view = view_draft(
+        edit_draft(opened(tmp_path / "scan.png"), ChooseReading(level="1", options=options)), with_team=False
+    )
+    assert not view.refusal and view.floor.area_m2 == pytest.approx(10 * 5, rel=0.05)
+
+
 def test_a_pdf_offers_its_pages(tmp_path: Path) -> None:
     Image.new("RGB", (20, 10)).save(tmp_path / "plan.pdf", save_all=True, append_images=[Image.new("RGB", (10, 20))])
     draft = opened(tmp_path / "plan.pdf")

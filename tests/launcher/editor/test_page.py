@@ -328,8 +328,7 @@ def test_no_work_is_lost_and_each_step_says_whether_it_is_saved(page: Page, tmp_
 
     def name_room(position: tuple[float, float], name: str) -> None:
         page.click("#steps >> text=Rooms")
-        page.wait_for_timeout(300)
-        page.mouse.click(*find_sheet(page, 12.0)(*position))
+        page.mouse.click(*at(*position))
         page.keyboard.type(f"{name}\n")
         shows("#rooms", name)
 
@@ -340,6 +339,7 @@ def test_no_work_is_lost_and_each_step_says_whether_it_is_saved(page: Page, tmp_
         shows("#title", "Choose the plan")
         page.set_input_files("#files", hall)
         shows("#state", "No changes yet")
+        at = find_sheet(page, 12.0)
         name_room((10, 3), "Shop")
         shows("#state", "Not saved yet")
 
@@ -369,7 +369,6 @@ def test_no_work_is_lost_and_each_step_says_whether_it_is_saved(page: Page, tmp_
 
         (tmp_path / "hall.json").write_text("another map")
         shows("#state", "Changed outside the editor: hall.json")
-        at = find_sheet(page, 12.0)
         page.click("button[data-tool=wall]")
         page.mouse.click(*at(8, 0.2))
         page.mouse.click(*at(8, 5.8))

@@ -124,7 +124,9 @@ def append(file, text):
 def test_a_file_that_was_replaced_on_disk_brings_a_question_and_is_written_again(saved, folder, file, content):
     written = (folder / file).read_bytes()
     (folder / file).write_bytes(content)
-    assert saved.question() == f"{file} has been changed outside the editor."
+    question = saved.question()
+    assert question.startswith(f"{file} has been changed outside the editor.")
+    assert ("would be lost" in question) == (file == "hall.toml")
     assert saved.replace().work.saving.saved == ("hall.toml", "hall.json")
     assert (folder / file).read_bytes() == written
 
