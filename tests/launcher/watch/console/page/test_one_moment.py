@@ -20,6 +20,7 @@ from launcher.describe.scenario_file.fault_timetable import Kill, Partition, Tim
 from launcher.run.live.observer import HEARD_KINDS, TeamView
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from launcher.watch.console.contact_log import ContactLog
+from launcher.watch.console.fault_log import FaultLog
 from launcher.watch.console.frames import (
     CapacityFrame,
     ConsoleFrame,
@@ -72,7 +73,7 @@ TITLES = (
     ("Not known yet", "NO CONTACT yet"),
     ("Contact is uncertain", "CONTACT UNKNOWN"),
     ("[^|]* in contact", "IN CONTACT"),
-    ("Contact is (broken|interrupted)|No signal|[^|]* out of contact", "NO CONTACT s"),
+    ("Contact is (broken|interrupted)|No contact with|[^|]* out of contact", "NO CONTACT s"),
 )
 """How the band begins, and how the terminal's line then does."""
 
@@ -248,11 +249,13 @@ FAULTS_ROW = """async (moments) => {
 def test_the_row_of_faults_shows_only_faults(page: Page, tmp_path: Path, cause: str, is_fault: bool) -> None:
     def said(time_s: int) -> tuple[Envelope, ...]:
         chain, alarms = Broken().at(time_s + 13).messages
-        alarm = structs.replace(alarms.body.alarms[0], cause=cause)
-        return chain, structs.replace(alarms, body=structs.replace(alarms.body, alarms=(alarm,)))
+        alarm = structs.replace(alarms.body.alarms[0], cause=cause, since_s=time_s - 5.0)
+        return chain, structs.replace(alarms, body=structs.replace(alarms.body, alarms=(alarm,) if time_s > 5 else ()))
 
     told = [MessagesFrame(time_s=time_s, messages=said(time_s)) for time_s in range(40)]
-    frames = [*greeting(MISSION), *contacts_of(MISSION, *told), *told]
+    log = FaultLog(MISSION)
+    faults = [fault for frame in told for fault in log.add(frame.time_s, frame.messages, frozenset({"base"}))]
+    frames = [*greeting(MISSION), *contacts_of(MISSION, *told), *faults, *told]
     with serving(Broken(), tmp_path / "address") as door:
         page.goto(door.address)
         assert page.evaluate(FAULTS_ROW, msgspec.json.encode(frames).decode()) is is_fault
