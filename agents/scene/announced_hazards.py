@@ -21,7 +21,7 @@ import numpy as np
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_have_walked_onto
-from agents.scene.hazards import AROUND, GONE_S, LOST_M, HazardFinder, PersonHazards
+from agents.scene.hazards import AROUND, LOST_M, HazardFinder, PersonHazards
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
@@ -75,7 +75,7 @@ class AnnouncedHazards(HazardFinder):
         if self._has_shadows and is_lost and not self._has_failed(near, body, now_s):
             if not self._can_have_come(near, body, now_s):
                 return PersonHazards()
-            return PersonHazards((*self._unheard(position, now_s), *self._coming_back(near, body, now_s)))
+            return PersonHazards((*self._unheard(position, now_s), *self._of_silent_robot(near, body)))
         if latest is None:
             return PersonHazards((self._walking(position + AROUND, 0.0),))
 
@@ -153,10 +153,10 @@ class AnnouncedHazards(HazardFinder):
             return (anywhere,)
         return anywhere, self._walking(np.array([latest[0]]), 0.0, away_m_s=0.0)
 
-    def _coming_back(self, near: Vicinity, body: Body, now_s: float) -> tuple[Hazard, ...]:
+    def _of_silent_robot(self, near: Vicinity, body: Body) -> tuple[Hazard, ...]:
         """The hazard of a followed robot that fell silent behind a corner, and may come back round that corner."""
-        if not self._person.is_robot or (latest := self._source.latest) is None or now_s < latest[1] + GONE_S:
+        if not self._person.is_robot or (latest := self._source.latest) is None:
             return ()
         corners = near.blind_corners(self._reach_m(body, self._period_s))
         corners = corners[np.hypot(*(corners - latest[0]).T) <= LEFT_BY_M + self._person.pose_error_m]
-        return (self._turning_round(corners, 0.0, body),) if len(corners) else ()
+        return (self._coming_back(corners, 0.0, body),) if len(corners) else ()

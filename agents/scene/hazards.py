@@ -3,20 +3,15 @@
 The guard's limit ``person`` keeps the robot able to stop before such a person reaches it. This module has what
 :mod:`agents.scene.announced_hazards` and :mod:`agents.scene.ranged_hazards` share. Some hazards let a robot *creep*: it
 may drive on slowly, without the guarantee that it stops in time. Otherwise no robot could follow round a corner, or
-search. No guarantee rests on the particles of the person's track. They only decide at which corners to creep, and how
-slowly.
+search. The slowest creeping is a *crawl*. No guarantee rests on the particles of the person's track.
 
-At the default rate of ranges, a robot creeps past a corner at about these speeds:
+At the default rate of ranges, a robot may always pass a blind corner at about these speeds:
 
-- 0.3 m/s where it expects a lost person. A robot with a scanner does so only within about 3 m of the expected position,
-  and otherwise slows to 0.8 m/s.
-- 0.3 m/s where the followed agent was last heard, if that agent is a robot and has been silent for 3 s.
+- 0.2 m/s where a hidden person may come round it (:mod:`agents.scene.hidden_person`), or where the followed agent is a
+  robot and was last heard. That is a Jackal's crawl; a robot that stops at once crawls at 0.5 m/s.
 - 0.4 m/s where the person was last ranged, if it has no scanner (:mod:`agents.scene.last_place`).
-- 0.8 m/s at other corners that a lost person can have reached. This applies if the robot has no scanner, or if the
-  person has been lost for over 20 s.
-- 0.3 m/s at each corner that the person can reach in time, while the robot ranges a worn tag within 6 m. This does not
-  apply if its scanner has just shown the person walking away. Near stairs, these corners allow 0.8 m/s, except where
-  the robot expects the person.
+- 0.8 m/s at other corners that a lost person can have reached. With a scanner, it slows only right at these corners,
+  until the person has been lost for 20 s.
 
 After a mayday, the person may lie behind a corner. A robot without a scanner then keeps a body's length from each such
 corner, while it ranges a worn tag within 6 m.
@@ -36,7 +31,7 @@ from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
 from agents.scene.vicinity import Vicinity
 from agents.sensing.lying_watch import BODY_M
-from planning.arrays import Bools, Floats
+from planning.arrays import Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.scene import Hazard
@@ -49,11 +44,8 @@ LOST_M: Final = 2.5
 """A person out of sight counts as lost if the region of their possible positions is wider than this."""
 
 CREEP_M: Final = 0.2
-"""Distance that a creeping robot covers in one ranging period. Near a person who may have turned round, this distance
-includes the braking distance."""
-
-GONE_S: Final = 3.0
-"""A person whom a robot has not seen for this long may stand right behind any corner."""
+"""Distance that a creeping robot covers in one ranging period. For a crawl, this distance includes the stopping
+distance."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """Distances from a corner to the points that represent the edge of its *shadow*: the area that the corner hides."""
@@ -142,16 +134,14 @@ class HazardFinder(ABC):
         """The hazard of a person who stays ``behind_m`` behind some points (n, 2)."""
         return self._walking(places, 0.0, behind_m, creep_m_s, 0.0)._replace(top_m_s=0.0)
 
-    def _turning_round(
-        self, corners: Floats, behind_m: Floats | float, body: Body, is_expected: Bools | bool = True
-    ) -> Hazard:
-        """The hazard of a person ``behind_m`` behind some corners (n, 2), who may have turned round by now.
+    def _coming_back(self, corners: Floats, behind_m: Floats | float, body: Body) -> Hazard:
+        """The hazard of a person who may come round some corners (n, 2) at full speed, from ``behind_m`` behind them.
 
-        A robot that merely creeps would not have stopped before the person reaches it, so it slows further.
+        The robot may always crawl: at the speed at which it covers :data:`CREEP_M` from the moment at which the person
+        appears until it stands.
         """
         stops_s = self._period_s + body.stopping_m(0.5 * self._creep_m_s) / (0.5 * self._creep_m_s)
-        nearest_m = np.asarray(behind_m - self._speed_m_s * stops_s * is_expected, dtype=np.float64)
-        return self._standing(corners, nearest_m, CREEP_M / stops_s)
+        return self._walking(corners, self._period_s, behind_m, CREEP_M / stops_s)
 
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
         """The hazard of a person who walks at the robot from any of some hidden positions (n, 2).

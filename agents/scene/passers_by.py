@@ -153,10 +153,6 @@ class Mover:
         """
         return self.has_set_off and not self.has_walked and time_s < self.moved_s + GONE_S
 
-    def is_leaving(self, position: Point) -> bool:
-        """Whether the mover walks away from a position."""
-        return bool(np.subtract(self.centre, position) @ self.velocity > 0.0)
-
     def is_one_person(self, radius_m: float) -> bool:
         """Whether the mover's hits can all lie on one body of this radius, or on two legs."""
         if width_m(self.hits) <= 2.0 * radius_m + SMEAR_M:

@@ -10,9 +10,8 @@ sees the person in its scans          to be there, and to turn round as quickly 
 has just ranged the person            to be anywhere in the set, but no nearer than its own ranges allow, and to
                                       turn round likewise from the speed that these show
 does not range them, but others do    to walk at it at full speed, from the set round the corners that hide them
-has just seen them walk out of sight  to stand behind the corner, or to come round a box; it may always creep
-ranges nobody, and they are lost      to come round any corner that the set is near; it may always creep. A robot
-                                      with a scanner heeds only the corners at which its track expects them
+has lost them, or ranges a worn tag   to come round any corner that the set is near; it may always crawl, and go faster
+                                      once they may have walked on (:mod:`agents.scene.hidden_person`)
 has no scanner, and nobody ranges     to stand where they were last ranged (:mod:`agents.scene.last_place`); it
                                       may always crawl
 has no scanner, and may be mute       to walk at it from the visible part of the set; it may always crawl
@@ -21,8 +20,8 @@ cannot trust its radio's silence      to walk at it from anywhere in the set, al
 
 A worn tag answers through walls, and may be silent in sight. So the robot keeps clear of the visible and the hidden
 part of the set at once. In sight, the least distance to the person is the robot's own range minus the tag's greatest
-error in sight. Out of sight, the person comes round the corners, and the robot may creep past these corners. While the
-robot ranges the tag nearby on a level floor, it crawls past all corners.
+error in sight. Out of sight, the person comes round the corners. While the robot ranges the tag nearby on a level
+floor, the person has not walked on.
 
 The robot creeps into the visible part only if it gets no range, and the person is lost. With a scanner, it then keeps
 clear of every body that it sees. A *hiding place* is a position at which the scan would not show the person. The robot
@@ -47,7 +46,8 @@ import shapely
 
 from agents.briefing import Person, Ranging, RobotTraits
 from agents.scene.flight_watch import may_be_ranged_on
-from agents.scene.hazards import AROUND, GONE_S, LOST_M, PITCH_M, HazardFinder, PersonHazards
+from agents.scene.hazards import AROUND, LOST_M, PITCH_M, HazardFinder, PersonHazards
+from agents.scene.hidden_person import may_have_left, measure_likely_m
 from agents.scene.last_place import LastPlace
 from agents.scene.passers_by import Mover
 from agents.scene.scan_view import ScanView
@@ -58,7 +58,7 @@ from agents.sensing.latest_ranges import read_least
 from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.silent_radio import NEAR_M, SilentRadio
 from agents.sensing.walked_region import WalkedRegion
-from agents.tracking.expectation import EXPECTED_M, ask_track
+from agents.tracking.expectation import EXPECTED_M, TrackSample, is_expected_at, sample_track
 from agents.tracking.track import ParticleTrack
 from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
@@ -76,9 +76,6 @@ MISSED_PERIODS: Final = 1.3
 
 SPARSE_PERIODS: Final = 5.0
 """If a robot's ranges have gaps, the shortest range within this many ranging periods counts."""
-
-LEFT_S: Final = 2.5
-"""For this long after walking out of sight, a person is not expected back."""
 
 FOLLOWED_S: Final = 20.0
 """The track no longer tells where to expect a person whom nobody has ranged for longer than this."""
@@ -147,10 +144,8 @@ class RangedHazards(HazardFinder):
         self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
         self._last_place = None if robot.scanner or self._has_tag else LastPlace(estimate, self._period_s)
         self._outlined: tuple[WalkedRegion, Floats] | None = None
-        self._ranged_s = -math.inf
-        """The time of this robot's last range."""
-        self._left_s = -math.inf
-        """The time of this robot's last sight of the person, if they were walking away then."""
+        self._scanned_s = -math.inf
+        """The time at which this robot's scans last showed the person."""
 
     def _find(self, near: Vicinity, body: Body, now_s: float, scans: ScanView | None) -> PersonHazards:
         position = near.position
@@ -159,12 +154,10 @@ class RangedHazards(HazardFinder):
         if known is None:
             reach_m = self._reach_m(body, self._period_s)
             corners = np.vstack([near.blind_corners(reach_m), near.jambs_of_gates(reach_m)])
-            anywhere = (self._walking(position + AROUND, 0.0),)
-            return PersonHazards(
-                self._creeping(corners, np.zeros(len(corners)), body, now_s) if is_silent else anywhere
-            )
+            if is_silent:
+                return PersonHazards((self._coming_back(corners, 0.0, body),))
+            return PersonHazards((self._walking(position + AROUND, 0.0),))
 
-        self._note_leaving(near, now_s)
         if self._last_place is not None:
             self._last_place.follow(*known, now_s)
 
@@ -179,8 +172,7 @@ class RangedHazards(HazardFinder):
         # If the scans show the person, they take the place of the set.
         at_stairs = None if is_level else beyond
         if scans is not None and (mover := self._scanned.identify(scans, region, age_s, now_s, at_stairs)) is not None:
-            if self._has_tag:
-                self._left_s = mover.seen_s if mover.is_leaving(position) else -math.inf
+            self._scanned_s = mover.seen_s
             shown = self._scanned.hazards_of(mover, scans, position, now_s)
             return PersonHazards(shown if is_level else (*shown, *self._if_mistaken(case, mover, scans)), mover)
 
@@ -230,7 +222,7 @@ class RangedHazards(HazardFinder):
             return (ranged,)
 
         # The robot has no fresh range of its own.
-        if case.is_silent and (now_s < self._left_s + LEFT_S or self._is_lost(region, now_s)):
+        if case.is_silent and self._is_lost(region, now_s):
             return (
                 *self._hidden(case, outline),
                 *self._at_last_place(case),
@@ -291,8 +283,8 @@ class RangedHazards(HazardFinder):
             if (is_too_near := self._is_too_near(unshown, case.now_s)).any():
                 unshown = unshown[~is_too_near | (self._is_beside_shadow(unshown, case) & scans.is_obscured(unshown))]
             bodies = bodies[~(self._is_too_near(bodies, case.now_s) & scans.is_fixed_before(bodies))]
-        if only_expected:
-            unshown = unshown[self._is_expected_at(unshown, case)]
+        if only_expected and (sample := self._sample_track(case)) is not None:
+            unshown = unshown[is_expected_at(unshown, sample.places, sample.velocities)]
         return np.vstack([bodies, unshown])
 
     def _is_too_near(self, places: Floats, now_s: float) -> Bools:
@@ -378,7 +370,7 @@ class RangedHazards(HazardFinder):
         return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
 
     def _hidden(self, case: _Case, outline: Floats) -> tuple[Hazard, ...]:
-        """The hazards of a person who has just left the robot's sight, or is lost.
+        """The hazards of a person who is lost, or wears a tag, and may be behind a corner.
 
         The person first has to walk from the outline (n, 2) to a corner.
         """
@@ -387,48 +379,43 @@ class RangedHazards(HazardFinder):
         behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
         corners = np.vstack([corners, case.beyond])
         behind_m = np.append(behind_m, np.zeros(len(case.beyond)))
+        nearest_m = np.maximum(behind_m - self._speed_m_s * case.age_s, 0.0)
 
-        if self._has_tag and self.has_called() and not case.has_scans and self._has_ranged_nearby(case.now_s):
+        is_tag_near = self._has_tag and self._has_ranged_nearby(case.now_s)
+        coming = self._coming_back(corners, nearest_m, case.body)
+        if is_tag_near and self.has_called() and not case.has_scans:
             # After a mayday, the person's legs may reach round the corner. A robot that cannot see them has to stop.
-            return self._standing(corners, behind_m, 0.0), *self._creeping(corners, behind_m, case.body, case.now_s)
-        if case.now_s < self._left_s + LEFT_S:
-            # The person need not turn round to come out on the other side of a box or a pillar.
-            at_box = case.near.are_on_boxes(corners, 2.0 * LEFT_S * self._speed_m_s)
-            nearest_m = behind_m[at_box] - self._speed_m_s * case.age_s
-            elsewhere = self._standing(corners[~at_box], behind_m[~at_box], self._creep_m_s)
-            return elsewhere, *self._creeping(corners[at_box], nearest_m, case.body, case.now_s)
+            return self._standing(corners, behind_m, 0.0), coming
 
-        # Choose the corners at which the robot slows further (``rows``), and those at which it expects the person.
-        if self._has_tag and case.is_level and self._has_ranged_nearby(case.now_s):  # the track may be wrong
-            rows = is_expected = np.ones(len(corners), np.bool_)
-        elif case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
-            rows = np.ones(len(corners), np.bool_)
-            is_expected = np.zeros(len(corners), np.bool_)
-        else:
-            is_expected = self._is_expected_at(corners, case)
-            # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
-            rows = is_expected | (not case.has_scans)
-            if case.has_scans:  # it crawls only for somebody who can be at the corner before it stands
-                is_expected &= self._is_expected_at(corners, case, case.reach_m)
+        # Walls do not end the ranges of a tag, so only a scan shows when the person has gone out of sight.
+        hidden_s = case.now_s - (self._scanned_s if self._has_tag else self._estimate.newest_s)
+        if (is_tag_near and case.is_level) or not may_have_left(hidden_s, case.reach_m, self._speed_m_s):
+            return (coming,)
+        return self._by_track(case, corners, nearest_m, coming)
 
-        nearest_m = behind_m[rows] - self._speed_m_s * case.age_s
-        elsewhere = self._standing(corners[~rows], behind_m[~rows], self._creep_m_s)
-        return elsewhere, *self._creeping(corners[rows], nearest_m, case.body, case.now_s, is_expected[rows])
+    def _by_track(self, case: _Case, corners: Floats, nearest_m: Floats, coming: Hazard) -> tuple[Hazard, ...]:
+        """The hazards of a person who may have walked on, and is at least ``nearest_m`` behind some corners (c, 2).
 
-    def _creeping(
-        self, corners: Floats, behind_m: Floats, body: Body, now_s: float, is_expected: Bools | bool = True
-    ) -> tuple[Hazard, ...]:
-        """The hazards of a lost person, who is at least ``behind_m`` behind each of some corners (n, 2)."""
-        behind_m = np.maximum(behind_m, 0.0)
-        creep_m_s = self._creep_m_s
-        walking = self._walking(corners, self._period_s, behind_m, creep_m_s)
-        if now_s < self._left_s + GONE_S or not body.late_s:
-            return (walking,)
-        return walking, self._turning_round(corners, behind_m, body, is_expected)
+        ``coming`` is their hazard if they are that near.
+        """
+        creeping = self._walking(corners, self._period_s, nearest_m, self._creep_m_s)
+        at_corner = self._standing(corners, nearest_m, coming.creep_m_s)
+        if case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
+            return creeping, at_corner
+        if (sample := self._sample_track(case)) is None:
+            return (coming,)
 
-    def _is_expected_at(self, places: Floats, case: _Case, within_m: float = EXPECTED_M) -> Bools:
+        likely_m = measure_likely_m(corners, sample, case.near, case.reach_m, has_scans=case.has_scans)
+        likely = self._coming_back(corners, np.maximum(nearest_m, likely_m), case.body)
+        if not case.has_scans:
+            return likely, creeping, at_corner
+
+        # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
+        return likely, self._standing(corners, nearest_m, self._creep_m_s)
+
+    def _sample_track(self, case: _Case) -> TrackSample | None:
         stairs = None if case.near.is_level(EXPECTED_M) else case.near.unfolding
-        return ask_track(self._track(), places, within_m, stairs, self._speed_m_s, case.now_s)
+        return sample_track(self._track(), stairs, self._speed_m_s, case.now_s)
 
     def _is_on_other_storey(self, position: Point, now_s: float) -> bool:
         """Whether the barometers put the person far above or below a position, and the robot's radio gets no answer."""
@@ -447,24 +434,6 @@ class RangedHazards(HazardFinder):
         since_s = now_s - UNANSWERED_PERIODS[self._has_tag] * self._period_s
         least_m = [read_least(one, estimate.radios) for one in estimate.own_ranges if one.time_s >= since_s]
         return least_m if least_m or (self._is_asked and self._is_silent(position, now_s)) else None
-
-    def _note_leaving(self, near: Vicinity, now_s: float) -> None:
-        """Note whether the robot's newest range shows the person walking away.
-
-        This is done even while the person is far away. A robot that lags would otherwise creep up to each corner, and
-        never catch up.
-        """
-        own = self._estimate.own_ranges
-        position = near.position
-        space = near.space
-        if own and own[-1].time_s != self._ranged_s:
-            self._ranged_s, receding = own[-1].time_s, self._estimate.receding(position, now_s)
-            if receding is not None and receding.gap.least_m > 0.0:
-                left_s = self._left_s if self._has_tag else self._ranged_s  # walls make a tag's ranges grow, too
-                # A wall that comes between makes the range jump. That counts as an outlier, but shows no return.
-                nearer_m = own[0].range_m - own[-1].range_m
-                has_grown = self._has_tag and nearer_m < space.from_above_m(own[0].anchor, own[-1].anchor)
-                self._left_s = left_s if receding.away_m_s > 0.0 or has_grown else -math.inf
 
     def _is_silent(self, position: Point, now_s: float) -> bool:
         """Whether this robot would range the person if it saw them."""

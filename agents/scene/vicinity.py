@@ -60,14 +60,6 @@ class Vicinity:
         """The corners (c, 2) within a distance that hide something from the position."""
         return find_blind_corners(*self.position, reach_m, self.floor.corners, self.floor.possible.triangles)
 
-    def are_on_boxes(self, corners: Floats, girth_m: float) -> Bools:
-        """Which corners (c, 2) belong to a free-standing obstacle whose outline is shorter than ``girth_m``."""
-        floor = self.floor.possible
-        rings = np.searchsorted(floor.ring_starts, np.arange(len(floor.vertices)), side="right")
-        girths_m = np.bincount(rings, np.hypot(*(floor.vertices[floor.successors] - floor.vertices).T))
-        on_boxes = floor.vertices[girths_m[rings] < girth_m]
-        return np.asarray((np.abs(corners[:, None] - on_boxes).max(axis=2) < 1e-6).any(axis=1))
-
     def jambs_of_gates(self, reach_m: float) -> Floats:
         """Both ends (c, 2) of each gate within a distance.
 

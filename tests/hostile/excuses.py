@@ -8,8 +8,8 @@ excuse                    at that time
 ========================  ==============================================================================================
 came from behind          the person was at a place that the robot drove away from until the touch
 stopped dead              the person walked away and stopped at once, and so got where 6 m/s² would not have taken them
-came back round a corner  the person was hidden, had walked away out of sight within 2.5 s, and came back
-hidden, and it crept      the person was hidden, and the robot was no faster than 0.8 m/s; with a worn tag, 0.5 m/s
+hidden, and it crept      the person had been hidden for over 2.5 s, and the robot was no faster than 0.8 m/s; with a
+                          worn tag, 0.5 m/s
 dead tag, and it crawled  the person's tag had failed, and the robot was no faster than 0.4 m/s
 seen late                 a passer-by or thing was hidden, and also within the stopping time plus two sweeps
 hidden by steps           the same for a teammate, but walls and bodies do not count: wary robots creep at corners
@@ -36,7 +36,7 @@ from tests.hostile.playing import Played
 
 RANGING_S: Final = 0.25
 PERSON_M_S2: Final = 6.0
-LEFT_S: Final = 2.5
+GLANCE_S: Final = 2.5
 CREEP_M_S = 0.8
 PAST_TAG_M_S = 0.5
 UNSEEN_M_S = 0.3
@@ -90,9 +90,9 @@ class Touch:
         sees = [scene.floor.plan.sees(tuple(self.own_track[one]), tuple(self.track[one])) for one in range(self.tick)]
         if not is_ranged or all(sees[ticks.start :]):
             return ""
-        for one in range(max(ticks.start - _ticks(LEFT_S), 1), self.tick):
-            if sees[one - 1] and not sees[one] and self._walks_away(one) and not self._walks_away(self.tick):
-                return "came back round a corner"
+        hidden = ticks.start + sees[ticks.start :].index(False)
+        if any(sees[max(hidden - _ticks(GLANCE_S), 0) : hidden]):  # the person has come straight back
+            return ""
         return "hidden, and it crept" * self._keeps_to(PAST_TAG_M_S if scene.tag else CREEP_M_S, self.last_chance)
 
     def excuse_scanned(self, view: ScannerView, radius_m: float) -> str:

@@ -13,7 +13,7 @@ import pytest
 
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.turning_room import TurningRoom
-from agents.scene import announced_hazards, measured_motion, scan_memory, scan_view
+from agents.scene import announced_hazards, measured_motion, ranged_hazards, scan_memory, scan_view
 from agents.scene.brake_check import BrakeCheck
 from agents.scene.near_zone import NearZone
 from agents.scene.ranged_hazards import RangedHazards
@@ -187,6 +187,7 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "no_corners": lambda patch: patch.setattr(Body, "box", property(_without_length)),
     "strip_of_landing": _with_a_strip_of_the_landing,
     "no_doubt_at_stairs": _with_no_doubt_at_stairs,
+    "expects_nobody_back": lambda patch: patch.setattr(ranged_hazards, "may_have_left", lambda *_: True),
     "trusts_track": _with_trust_in_the_track,
     "ground_by_layers": _with_ground_by_layers,
     "jump_over_gate": _with_gates_crossed_only_slowly,

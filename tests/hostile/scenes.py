@@ -136,6 +136,8 @@ class Walker:
     stands_s: float = 0.0
     goal: Point | None = None
     """For how long they stand at first, and where they go and stay then; None: they do as they please."""
+    returns_s: float = math.inf
+    """When they turn round, and walk back to their start."""
     silent: Spans = ()
     """When a person does not announce."""
     is_robot: bool = False
@@ -604,6 +606,44 @@ def stage_decoy_at_stairs(seed: int) -> HostileScene:
         delay_s=0.02,
         is_relayed=False,
         tag="helmet",
+    )
+
+
+def stage_glance(seed: int) -> HostileScene:
+    """The person steps into the side corridor, and comes straight back. The robot rushes after them."""
+    chance = Random(f"{seed}/glance")
+    kind, build, late_s = _draw_build(chance, scanner=chance.random() < 0.8, climbs=False)
+    robot = Robot(
+        name="robot1",
+        start=(7.4, chance.uniform(0.9, 1.1)),
+        goal=(3.0, 1.2),
+        insists_s=5.0,
+        kind=kind,
+        build=build,
+        late_s=late_s,
+        has_driver=bool(late_s),
+    )
+    person = Walker(
+        start=(5.7, 1.2),
+        goal=(4.5, 4.5),
+        known="ranged",
+        speed_m_s=1.3,
+        gain_m_s2=5.9,
+        stands_s=0.6,
+        returns_s=chance.uniform(2.0, 2.7),
+    )
+    return HostileScene(
+        seed=seed,
+        floor_name="corridors",
+        robots=(robot,),
+        walkers=(person,),
+        duration_s=5.0,
+        control_hz=10.0,
+        loss=0.0,
+        delay_s=0.02,
+        is_relayed=False,
+        tag=chance.choice((None, None, "helmet")),
+        is_track_wrong=True,
     )
 
 

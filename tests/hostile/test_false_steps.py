@@ -8,7 +8,6 @@ import numpy as np
 import pytest
 
 from agents.scene import ranged_hazards
-from agents.tracking.expectation import ask_track
 from tests.hostile.judge import judge
 from tests.hostile.playing import play
 from tests.hostile.scenes import draw_scene
@@ -26,7 +25,7 @@ def test_false_steps_make_no_robot_bolder():
     for scene in islice(filter(reads_tracks, map(draw_scene, count())), 12):
         scene = replace(scene, is_track_wrong=True)
         misled = play(replace(scene, has_false_steps=True))
-        with patch.object(ranged_hazards, "ask_track", lambda _, *others: ask_track(None, *others)):
+        with patch.object(ranged_hazards, "sample_track", lambda *_: None):
             unaided = play(scene)
         assert np.array_equal(misled.robots, unaided.robots)
         assert not judge(misled).breaches

@@ -22,6 +22,7 @@ from tests.hostile.scenes import (
     FIRST_SPLIT,
     draw_scene,
     stage_decoy_at_stairs,
+    stage_glance,
     stage_wrong_pose,
 )
 from tests.hostile.tally import Tally
@@ -56,6 +57,7 @@ FOUND_OUT = {
     "turns_blindly": ("person", (5000003, 5000013)),
     "strip_of_landing": ("person", (20471, 25355, 13892, 10334)),
     "no_doubt_at_stairs": ("person", range(20)),
+    "expects_nobody_back": ("person", (19, 11, 23)),
     "trusts_track": ("person", (3000049, 3000146)),
     "ground_by_layers": ("teammate", (209, 123, 277)),
     "jump_over_gate": ("pace", (404, 1164, 845)),
@@ -64,6 +66,13 @@ FOUND_OUT = {
     "exact_agent": ("person", (0,)),
 }
 """Mutant → the promise that it breaks, and scenes in which it does. The campaign's ``--mutant`` finds others."""
+
+STAGED_FOR = {
+    "no_doubt_at_stairs": stage_decoy_at_stairs,
+    "exact_agent": stage_wrong_pose,
+    "expects_nobody_back": stage_glance,
+}
+"""Mutant → what makes its scenes, if they are staged for it."""
 
 
 def is_cheap(seed):
@@ -158,6 +167,14 @@ def test_a_robot_at_most_crawls_into_a_person_whose_tag_has_failed_behind_a_corn
     assert np.mean(tally.driven_m) > 2.0 and tally.closest_m["person"] < NEAR_M["person"], str(tally)
 
 
+@pytest.mark.long
+@pytest.mark.parametrize("scenes", [15, *further(40)])
+def test_no_robot_touches_a_person_who_comes_straight_back(scenes):
+    judgements = [judge(play(stage_glance(seed))) for seed in range(scenes)]
+    assert not [finding for one in judgements for finding in one.findings]
+    assert min(one.closest_m.get("person", 1.0) for one in judgements) < NEAR_M["person"]
+
+
 @pytest.mark.parametrize("seed", [5300675, 5301170, 5500385, 5600300])
 def test_a_robot_with_a_noisy_pose_does_not_turn_into_a_jamb_bit_by_bit(seed):
     assert not Tally().add(seed)
@@ -186,7 +203,7 @@ def test_there_is_a_mutant_for_each_limit_and_a_scene_for_each_mutant():
 @pytest.mark.parametrize("mutant", FOUND_OUT)
 def test_the_judge_finds_a_mutant_out_where_the_guard_keeps_its_promises(mutant):
     promise, seeds = FOUND_OUT[mutant]
-    draw = {"no_doubt_at_stairs": stage_decoy_at_stairs, "exact_agent": stage_wrong_pose}.get(mutant, draw_scene)
+    draw = STAGED_FOR.get(mutant, draw_scene)
 
     def broken_in(seed):
         return {one.promise for one in judge(play(draw(seed))).breaches}

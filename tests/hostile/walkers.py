@@ -85,7 +85,7 @@ class Walk:
         """The velocity that the walker wants."""
         if now_s >= self._until_s and self._walker.goal is not None:
             self._tactic = "leave"
-            self._goal = self._walker.goal
+            self._goal = self._walker.goal if now_s < self._walker.returns_s else self._walker.start
         elif now_s >= self._until_s:
             (tactic,) = self._chance.choices([*TACTICS], [*TACTICS.values()])
             is_in_way = not robots[0].velocity and step_m(self.place, robots[0].place) < 1.5

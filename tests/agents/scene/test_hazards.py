@@ -63,22 +63,6 @@ def test_a_person_who_walks_at_a_robot_is_no_nearer_than_its_hazards(tmp_path, b
     assert hazard.away_m_s.max() == pytest.approx(-1.3)
 
 
-def test_a_robot_that_has_seen_the_person_leave_from_afar_does_not_creep_up_to_the_corner(tmp_path):
-    ready = prepare(write_manoeuvre("corner", 2.0, 0.0, tmp_path), lambda _: None)
-    mission = ready.mission
-    radios = LearnedBounds(0.1)
-    own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 4.0 + 1.3 * 0.25 * k, 0.1) for k in range(3)]
-    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
-    room = Environment([(-1, -1), (6, -1), (6, 6), (4, 6), (4, 1), (-1, 1)])
-    finder = hazard_finder(mission, estimate)
-    behind = shapely.box(4.0, 1.0, 6.0, 6.0)
-    estimate.newest_s = 0.5
-    estimate.where = lambda _: (SimpleNamespace(shape=behind, is_near=lambda _, at: at[0] > 2.0), 0.5)
-    assert hazards_of(finder, room, (0.0, 0.0), mission, 0.5) == ()
-    assert [one.top_m_s for one in hazards_of(finder, room, (2.5, 0.0), mission, 2.2)] == [0.0], "they stand there"
-    assert max(one.top_m_s for one in hazards_of(finder, room, (2.5, 0.0), mission, 4.0)) == mission.agent_speed_m_s
-
-
 @pytest.mark.parametrize(("tag", "too_long_m"), [("helmet", 1.05), ("body", 2.0)])
 def test_a_worn_tag_that_reads_as_long_as_it_can_is_no_nearer_than_the_hazards(tmp_path, tag, too_long_m):
     file = write_manoeuvre("corner", 2.0, 0.0, tmp_path)
@@ -138,7 +122,7 @@ def test_no_robot_creeps_at_an_agent_whose_pose_has_stopped_in_plain_sight(place
 
 @pytest.mark.parametrize(
     ("place", "age_s", "least_m_s", "most_m_s"),
-    [((4.4, 1.2), 4.0, 0.1, 0.4), ((4.4, 1.2), 2.0, 0.6, 0.8), ((5.0, 5.0), 4.0, 0.6, 0.8)],
+    [((4.4, 1.2), 4.0, 0.1, 0.4), ((4.4, 1.2), 2.0, 0.1, 0.4), ((5.0, 5.0), 4.0, 0.6, 0.8)],
 )
 def test_a_robot_crawls_at_the_corner_where_an_agent_may_come_back(place, age_s, least_m_s, most_m_s):
     mission = structs.replace(MISSION, radio=RadioModel(model="sight"), agent_is_robot=True)
@@ -160,37 +144,6 @@ def test_a_robot_that_rushes_past_a_corner_minds_a_hidden_person_on_the_straight
     for place in (4.3, 1.25), (4.6, 1.0):
         left_m = (np.hypot(*(hazard.places - place).T) - hazard.touch_m).min()
         assert left_m == pytest.approx(math.dist(place, (4.3, 2.4)) - 0.43, abs=0.02)
-
-
-@pytest.mark.parametrize(
-    ("north_m", "north_m_s", "lost_s", "has_scans", "least_m_s", "most_m_s"),
-    [
-        (2.5, 0.0, 5.0, True, 0.1, 0.4),
-        (4.0, 0.0, 5.0, True, 0.6, 0.8),
-        (4.0, 0.0, 5.0, False, 0.1, 0.4),
-        (4.0, 1.3, 5.0, False, 0.6, 0.8),
-        (4.0, 1.3, 5.0, True, 1.0, 1.5),
-        (4.0, 0.0, 25.0, True, 0.6, 0.8),
-        (4.0, 1.3, 25.0, True, 0.6, 0.8),
-    ],
-)
-def test_a_robot_crawls_where_a_lost_person_lingers_and_hurries_after_one_who_walks_on(
-    north_m, north_m_s, lost_s, has_scans, least_m_s, most_m_s
-):
-    room = Environment([(-1, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-1, 1)])
-    told = brief(MISSION)
-    estimate = estimate_with(own_ranges=(), newest_s=0.0, own_range=lambda: None)
-    estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4, 1, 6, 12), is_near=lambda *_: True), lost_s)
-    track = ParticleTrack(lost_s, np.tile((5.0, north_m), (400, 1)), np.tile((0.0, north_m_s), (400, 1)))
-    robot = told.team.robots["robot1"]
-    person = told.team.first_person
-    finder = RangedHazards(robot, person, told.ranging, estimate, None, track=lambda: track)
-    scans = SimpleNamespace(latest=SimpleNamespace(time_s=lost_s), movers=[])
-    near = Vicinity(SimpleNamespace(possible=room, corners=list_corners(room)), (3.3, 0.42))
-    hazards = finder.find(near, BODY, lost_s, scans if has_scans else None).hazards
-    speeds_m_s = np.arange(0.1, 1.55, 0.1).tolist()
-    kept = (one for one in speeds_m_s if not permitted(scene_of(one, near.position, persons=hazards), one)[2])
-    assert least_m_s - 1e-9 <= max(kept) <= most_m_s + 1e-9
 
 
 @pytest.mark.parametrize(

@@ -3,12 +3,17 @@
 import numpy as np
 import pytest
 
+from agents.scene.hidden_person import LEAST_WAIT_S
 from tests.campaigns.manoeuvres import MANOEUVRES, run_manoeuvre, write_manoeuvre
 from tests.campaigns.tours import draw_breaks, run_one, sum_up
 from tests.further import further_but
 
-BREAKS_S = 3.0
-"""The robots have no scanners, so they crawl where the person's tag fell silent. That prolongs a break at a door."""
+BREAKS_S = 3.0 + LEAST_WAIT_S
+"""The robots crawl for as long as the person may be only glancing round a corner. They have no scanners, so they also
+crawl where the person's tag fell silent. That prolongs a break at a door."""
+
+CRAWL_LAG_M = (1.3 - 0.3) * LEAST_WAIT_S
+"""How far a robot that crawls at a corner falls behind a person who walks on."""
 
 
 def follow(name, corridor_m):
@@ -32,7 +37,7 @@ def test_a_robot_stays_with_the_person(name):
 @pytest.mark.long
 def test_a_robot_mostly_stays_with_the_person_round_a_corner():
     """Now and then, the escort waits behind the corner to keep its link."""
-    assert np.median([follow("corner", corridor_m) for corridor_m in (1.7, 1.9, 2.0, 2.1, 2.3)]) < 4.0
+    assert np.median([follow("corner", corridor_m) for corridor_m in (1.7, 1.9, 2.0, 2.1, 2.3)]) < 4.0 + CRAWL_LAG_M
 
 
 @pytest.mark.long

@@ -1,0 +1,58 @@
+"""Says how far behind each blind corner a robot assumes a person whom it does not see.
+
+The guard lets the robot approach a corner only so fast that it stops in time for a person who comes from that distance
+at full speed, or at a crawl (:mod:`agents.scene.hazards`). One rule gives the distance:
+
+    The person is as near as the feasible set allows. Only once they have had the time to walk beyond the robot's
+    stopping reach are they where the track puts them.
+
+Nobody can tell at first whether a person walks on, or glances round a corner and comes straight back. The track says
+"walks on" in both cases, so it gets no say until the glance would be over. No guarantee rests on the track.
+"""
+
+from __future__ import annotations
+
+import math
+from typing import Final
+
+import numpy as np
+
+from agents.scene.vicinity import Vicinity
+from agents.tracking.expectation import TrackSample, is_expected_at
+from planning.arrays import Floats
+
+LEAST_WAIT_S: Final = 2.5
+"""Least time for which the track gets no say. A robot that stops at once has a short reach, but the person still needs
+this time for a glance, or to come round a box or a pillar."""
+
+NEAREST_SHARE: Final = 0.1
+"""This share of the track's particles may be nearer to a corner than the robot assumes. Most particles walk on even if
+the person stays, so only the nearest show that a room is likely to send the person back."""
+
+
+def may_have_left(hidden_s: float, reach_m: float, speed_m_s: float) -> bool:
+    """Whether a person who has been hidden for ``hidden_s`` can have walked beyond a robot's stopping reach."""
+    return hidden_s >= max(reach_m / speed_m_s, LEAST_WAIT_S)
+
+
+def measure_likely_m(
+    corners: Floats, sample: TrackSample, near: Vicinity, reach_m: float, *, has_scans: bool
+) -> Floats:
+    """How far (c,) the track puts the person behind each of some corners (c, 2), in metres.
+
+    Args:
+        corners: metres, map frame, on the robot's level.
+        sample: the track's particles.
+        near: the floor around the robot.
+        reach_m: the robot's stopping reach. A walk that is longer may be returned as this length.
+        has_scans: whether a scanner would show a person who comes. The distance is then the walk from all but the
+            nearest particles. Without a scanner, it is 0 wherever the track expects the person, and else infinite.
+    """
+    if not has_scans:
+        return np.where(is_expected_at(corners, sample.places, sample.velocities), 0.0, math.inf)
+
+    if sample.is_unfolded:  # the walls of other levels are not known here
+        walks_m = np.linalg.norm(sample.places[:, None] - corners, axis=2)
+    else:
+        walks_m = np.array([near.walks_m(corners, place[None], reach_m) for place in sample.places])
+    return np.asarray(np.quantile(walks_m, NEAREST_SHARE, axis=0))
