@@ -15,7 +15,6 @@ _ROOM_TERMS: Final = (
     terms.in_doorway,
     terms.past_person,
     terms.near_passer_by,
-    terms.near_blind_corner,
     terms.parked_in_door,
     terms.caught_in_door,
     terms.caught_in_corridor,

@@ -26,7 +26,6 @@ from agents.steering.course import Course
 from agents.steering.making_way import STOPS_M
 from agents.steering.snapshot import PersonForecast, Snapshot, standing_at
 from agents.steering.succession import expect_intention
-from agents.tracking.expectation import is_expected_at
 from planning.arrays import Floats, Ints
 from planning.guard.limits import BACKS_M, CRAWL_M_S
 from planning.guard.outlines import Margin
@@ -185,19 +184,6 @@ REFUSED_COST = 1.0
 
 PASSER_BY_ZONES: Final = ((0.35, 4.0),)
 """The zone around a passer-by: the gap wanted between the discs, in metres, and the cost of each missing metre."""
-
-BLIND_M = 0.6
-"""The gap wanted from a blind corner that a lost person may come round."""
-
-BLIND_CORNER_COST = 1.0
-"""Cost of each metre that the gap to a blind corner lacks. It is low, because each door has two such corners."""
-
-WIDEST_M: Final = 0.3
-"""Greatest radius of a person that is assumed for the gap to a blind corner."""
-
-PASSED_M: Final = 0.1
-"""The gap wanted from a blind corner at which the person is not expected. At this gap, the guard does not slow the
-robot to a crawl."""
 
 OUT_OF_CONTACT_COST = 3.0
 """Cost of each moment at which no chain of links joins a person to the base station."""
@@ -638,34 +624,6 @@ def _price_nearness(
     return add_up(costs) if costs else None
 
 
-def near_blind_corner(rollouts: Rollouts) -> Floats | None:
-    """The cost of the nearness to corners that may hide a person.
-
-    So an escort takes a corner on a wide line. It then sees round the corner in time, and the guard need not slow it.
-    """
-    snapshot = rollouts.snapshot
-    costs = []
-    for hazard in () if _is_leaving_flight(snapshot) else snapshot.scene.persons:
-        if hazard.creep_m_s:
-            # Keep only corners of the map. The other points lie on the edge of the region in which the person may be.
-            # If that region has grown past the robot, its edge would block the robot.
-            rows = np.isin(hazard.places @ (1.0, 1.0j), snapshot.floor.corners[:, 1] @ (1.0, 1.0j))
-            corners = hazard.places[rows]
-            room_m = np.full(rows.sum(), BLIND_M if hazard.top_m_s else PASSED_M)
-            if (forecast := snapshot.forecasts.get(hazard.who or "")) is not None:
-                first = forecast.paths[:, 0]
-                second = forecast.paths[:, 1]
-                room_m[~is_expected_at(corners, first, (second - first) / MOMENT_S)] = PASSED_M
-
-            standing = np.repeat(corners[:, None], MOMENTS, axis=1)
-            weights = np.full((len(corners), MOMENTS), BLIND_CORNER_COST)
-            # The zone in which a robot crawls may fill the corridor. No line avoids it, and waiting gains nothing.
-            touch_m = np.minimum(hazard.touch_m[rows], rollouts.body.radius_m + rollouts.body.pose_error_m + WIDEST_M)
-            wanted_m = np.maximum(touch_m + room_m, 0.0)  # none where the person is still far behind
-            costs.append(measure_nearness(rollouts.tracks, standing, wanted_m, weights))
-    return add_up(costs) if costs else None
-
-
 TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     progress,
     driving,
@@ -683,7 +641,6 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
     behind_door,
     past_person,
     near_passer_by,
-    near_blind_corner,
 )
 """The cost terms, except those of links. Each returns the cost (c,) of every rollout, or None if it does not apply."""
 

@@ -6,12 +6,12 @@ from types import SimpleNamespace
 import numpy as np
 
 from agents.steering.snapshot import PersonForecast, Teammate, standing_at
-from agents.steering.terms import behind_door, in_doorway, near_blind_corner, near_passer_by, parked_in_door
+from agents.steering.terms import behind_door, in_doorway, near_passer_by, parked_in_door
 from planning.environment import Environment
 from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S, STEPS
 from planning.world.doorways import find_doors
 from tests.campaigns.healing import DOOR
-from tests.planning.guard.scenes import BODY, hazard_at, scene_of
+from tests.planning.guard.scenes import BODY
 
 TIMES_S = STEP_S * np.arange(STEPS)
 
@@ -29,37 +29,6 @@ def walking(start, velocity, top_m_s=1.3):
     return PersonForecast(
         moments[None], np.hstack([steps, np.tile([0.0, 0.0, 0.0, 0.0, top_m_s, 0.0], (STEPS, 1))]), 0.2
     )
-
-
-def passing(aside_m, hazard, **forecasts):
-    """The costs of rollouts along the x axis, ``aside_m`` beside a hazard at the origin."""
-    floor = SimpleNamespace(corners=np.zeros((1, 3, 2)))
-    scene = scene_of(persons=[hazard])
-    return near_blind_corner(rollouts_along_x(aside_m, floor=floor, scene=scene, forecasts=forecasts, clearing=None))
-
-
-def test_a_robot_gives_a_wide_berth_to_a_corner_that_a_lost_person_may_come_round():
-    close, wider, clear = passing([0.4, 0.7, 1.1], hazard_at(0.0, 0.0, creep_m_s=0.8))
-    assert close > wider > clear == 0.0
-
-
-def test_an_escort_leaves_just_the_room_that_its_guard_needs_at_a_corner_round_which_the_person_has_left():
-    near, wide = passing([0.4, 0.7], hazard_at(0.0, 0.0, 0.0, top_m_s=0.0, creep_m_s=0.8))
-    assert near > 0.0 == wide
-
-
-def test_the_outline_of_a_set_is_no_corner_and_bars_no_way():
-    assert not passing([0.4], hazard_at(0.0, 0.1, creep_m_s=0.8)).any()
-
-
-def test_the_berth_is_narrow_behind_a_person_who_walks_on():
-    hazard = hazard_at(0.0, 0.0, creep_m_s=0.8)
-    assert passing([0.7], hazard, agent=walking((0.0, -3.0), (0.0, 0.0))) > 0.0
-    assert passing([0.7], hazard, agent=walking((0.0, -3.0), (0.0, -1.3))) == 0.0
-
-
-def test_a_corner_behind_which_the_person_is_still_far_neither_costs_nor_draws():
-    assert not passing([0.4, 2.0], hazard_at(0.0, 0.0, creep_m_s=0.8, touch_m=np.array([-5.0]))).any()
 
 
 def test_a_robot_keeps_out_of_the_lane_of_a_passer_by():
