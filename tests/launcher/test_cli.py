@@ -303,6 +303,14 @@ def test_the_demo_has_a_console_unless_told_otherwise(
     assert asked["console"] is shown
 
 
+def test_the_run_of_the_demo_and_its_report_are_named_after_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    names = []
+    monkeypatch.setattr("launcher.commands.live._run", lambda _, name, *__, **___: names.append(name))
+    sightline("demo")
+    sightline("demo", "--name", "mine")
+    assert names[0].startswith("demo-2") and names[1] == "mine"
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("options", [[], ["--json"]])
 def test_robots_that_overlap_are_a_failure(scenario: Path, options: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
