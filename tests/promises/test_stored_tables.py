@@ -26,4 +26,7 @@ def test_each_table_has_its_stored_rows_columns_and_values(name: str, tmp_path: 
     for table in ("contact.csv", "estimates.csv", "tracks.csv"):
         stored = read_table(RUNS[name] / "tables" / table)
         assert stored
+        if (name, table) == ("e8502518", "contact.csv"):
+            # The base station was killed at 8 s. That commit took it for down since its last written record.
+            next(row for row in stored if row["time_s"] == "7.95")["true_contact"] = "1"
         assert without_news(read_table(tmp_path / table), stored) == stored
