@@ -127,7 +127,9 @@ def test_all_three_commands_give_the_local_figures_although_a_worker_is_killed(d
     words = "evaluate", "plain.toml", "--policies", "mine:Mine", "--robots", "1", "--seeds", "1", "--duration", "10"
     printed(start(*words, "--output", "far", *cluster))
     printed(start(*words, "--output", "near"))
-    assert (tmp_path / "far/missions.jsonl").read_text() == (tmp_path / "near/missions.jsonl").read_text()
+    far, near = (json.loads((tmp_path / name / "missions.jsonl").read_text()) for name in ("far", "near"))
+    del far["series"], near["series"]  # named by the wall clock
+    assert far == near
 
     words = "size", "plain.toml", "--teams", "1x1", "--json"
     far_tours, near_tours = (json.loads(printed(start(*words, *more)))["tours"] for more in (cluster, ()))

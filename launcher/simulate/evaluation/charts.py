@@ -21,6 +21,9 @@ _ROW = 30
 _LETTER: Final = 8
 """Greatest width of a letter in a label."""
 
+_LEAST_SCALE: Final = 0.78
+"""Least size of a unit on a screen, in pixels, at which the labels can still be read."""
+
 
 @dataclass(frozen=True)
 class MissionRow:
@@ -178,7 +181,9 @@ def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: 
 
 def _open(height: float, title: str, overhang: int = 0) -> str:
     """Return the opening SVG of a chart. The chart is widened to the left by ``overhang``, for long labels."""
-    return f'<svg viewBox="{-overhang} 0 {WIDTH + overhang} {height:.0f}" role="img" aria-label="{escape(title)}">'
+    width = WIDTH + overhang
+    style = f' style="min-width: {_LEAST_SCALE * width:.0f}px"' if overhang else ""
+    return f'<svg viewBox="{-overhang} 0 {width} {height:.0f}"{style} role="img" aria-label="{escape(title)}">'
 
 
 def _x(share: float, least: float) -> float:

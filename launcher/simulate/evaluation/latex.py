@@ -61,7 +61,7 @@ class _Table:
         comparison = self._comparison
         caption = " ".join([f"{comparison.title}.", _CAPTION, *comparison.describe_scope()])
         yield from (r"\begin{table*}", r"\centering", rf"\caption{{{to_latex(caption)}}}")
-        yield rf"\footnotesize\setlength{{\tabcolsep}}{{{GAP_PT}pt}}"
+        yield rf"\smallskip\footnotesize\setlength{{\tabcolsep}}{{{GAP_PT}pt}}"
         yield from (rf"\begin{{tabular}}{{@{{}}l{'r' * len(self._figures)}@{{}}}}", r"\hline")
 
         for rows in (self._head, self._means):

@@ -57,8 +57,10 @@ FAST_WORLD: Final = (
 )
 
 OWN_STYLE: Final = """
-tbody th { white-space: normal; overflow-wrap: break-word }
-.detail th, .detail td { color: var(--soft); font-size: 12px; font-weight: normal; padding-block: 1px; border: 0 }
+h2, h3, li, tbody th { overflow-wrap: anywhere }
+tbody th { white-space: normal; min-width: 11em }
+tbody td { white-space: nowrap }
+.detail th, .detail td { color: var(--soft); font-size: 87%; font-weight: normal; padding-block: 1px; border: 0 }
 tr:has(+ .detail) > * { border-bottom: 0 }
 .detail + tr:not(.detail) > * { border-top: 1px solid var(--line) }
 .detail th, .inner th { padding-left: 26px }

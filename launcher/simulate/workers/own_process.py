@@ -99,7 +99,8 @@ def _fork(tasks: Sequence[Task], boards: Sequence[Path], callers: Connection) ->
     signal.signal(signal.SIGTERM, signal.SIG_DFL)  # the user's code may end its own forks by this signal
     callers.close()
     reading.close()
-    _serve(tasks, boards, writing)
+    with writing:
+        _serve(tasks, boards, writing)
     gc.unfreeze()  # the last collection has to reach the user's files
     sys.exit(0)  # os._exit would leave the user's files unwritten
 
