@@ -77,7 +77,9 @@ def _write_sign(sign: str) -> str:
     if sign.isascii() and sign.isprintable():
         return sign
 
-    letter, *accents = unicodedata.normalize("NFD", sign)
-    if letter.isascii() and letter.isalpha() and len(accents) == 1 and accents[0] in _ACCENTS:
-        return f"\\{_ACCENTS[accents[0]]}{{{letter}}}"
+    parts = unicodedata.normalize("NFD", sign)
+    letter = parts[0]
+    accent = parts[1:]
+    if letter.isascii() and letter.isalpha() and accent in _ACCENTS:
+        return f"\\{_ACCENTS[accent]}{{{letter}}}"
     return f"U+{ord(sign):04X}"
