@@ -35,7 +35,7 @@ def test_the_tables_of_a_stored_run_agree_with_its_figures(tmp_path: Path) -> No
     run = FOLDERS["afe5d3ba"] / "run"
     done = CliRunner().invoke(app, ["review", str(run), "--json", "--csv", str(tmp_path / "tables")])
     assert done.exit_code == 0, done.output
-    figures = json.loads((run / "metrics.json").read_bytes())
+    figures = json.loads(done.stdout)
     mission = json.loads((run / "mission.json").read_bytes())
     contact, tracks, estimates = (read(tmp_path / "tables", one) for one in ("contact", "tracks", "estimates"))
     share = figures["whole_run"]["chain_connected"]
