@@ -1,8 +1,9 @@
 """Lets a robot that rests at its goal make way for a teammate that cannot get round it.
 
 The robot drives to a bay (:mod:`agents.steering.bays`), and returns when the teammate has left the narrow place. If
-the teammate's goal lies in that place too, the two would only block each other in turn. The robot then stays, and the
-leader may swap their goals (:mod:`agents.leading.planner.unblocking`). Positions are metres in the map frame.
+the teammate's goal lies in a narrow place too, the teammate would bar the way back from any bay beyond that goal. The
+robot then takes a nearer bay, such as the side of the corridor. Without one it stays, and the leader may swap their
+goals (:mod:`agents.leading.planner.unblocking`). Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -91,7 +92,7 @@ def _find_barred_path(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> 
         return None
     narrows = _find_narrows(mate, snapshot, body)
     path = snapshot.floor.find_path(mate.intention[0], mate.task.goal)
-    if length(path) < AT_GOAL_M or narrows.bars(path[-1])[0]:
+    if length(path) < AT_GOAL_M:
         return None
 
     back = snapshot.floor.find_path(snapshot.position, snapshot.task.goal)
@@ -105,10 +106,17 @@ def _choose_bay(mate: Teammate, path: Floats, snapshot: Snapshot, body: SteeredB
     routes = snapshot.floor.routes
     here = routes.nearest(snapshot.position)
     away_m = routes.length(path[0], here)
+    narrows = _find_narrows(mate, snapshot, body)
+    goal = routes.nearest(snapshot.task.goal)
+    parks_in_narrows = narrows.bars(path[-1])[0]
 
-    for within_m in SEARCHES_M:
+    for within_m in SEARCHES_M[:1] if parks_in_narrows else SEARCHES_M:
         places = np.vstack([here, list_places(routes, here, within_m)])
-        places = places[~_find_narrows(mate, snapshot, body).bars(places, PASSING_GAP_M)]
+        if parks_in_narrows:  # few bays are left, so they need no spare room
+            is_before = routes.lengths(goal, places) < routes.length(goal, path[-1]) - body.ground_m - mate.ground_m
+            places = places[is_before & ~narrows.bars(places)]
+        else:
+            places = places[~narrows.bars(places, PASSING_GAP_M)]
         is_beyond = routes.lengths(path[0], places) > routes.lengths(here, places) + min(away_m, AT_GOAL_M) - SAMPLE_M
         if len(places := places[is_beyond]):
             lacks_m = np.maximum(body.ground_m + mate.ground_m + APART_M - distances(path, places), 0.0)

@@ -173,6 +173,23 @@ planning = {{ policy = "{__name__}:FarGoal", without = "all" }}
     assert math.dist(track_of(trace, "robot2", [18.0])[0], (8.0, 2.5)) < 0.4
 
 
+def test_a_resting_jackal_pulls_over_for_a_teammate_whose_goal_is_in_the_same_corridor(tmp_path):
+    """Two Jackals can pass each other in 2.3 m, but not while one of them stands in the middle."""
+    floor = shapely.union_all([shapely.box(0, 0, 5, 5), shapely.box(4, 1.35, 20, 3.65)])
+    (tmp_path / "floor.json").write_text(json.dumps({"outer": floor.exterior.coords[:-1]}))
+    (file := tmp_path / "pass.toml").write_text(f"""
+map = "floor.json"
+duration_s = 20.0
+base = {{ position = [1.0, 1.0] }}
+agent = {{ start = [1.0, 4.2], behaviour = "goals" }}
+robots = {{ starts = [[2.5, 2.5], [8.0, 2.5]], profile = "jackal", scanner = true }}
+planning = {{ policy = "{__name__}:FarGoal", without = "all" }}
+""")
+    trace = run(file)
+    assert math.dist(track_of(trace, "robot1", [20.0])[0], (14.0, 2.5)) < 0.7
+    assert math.dist(track_of(trace, "robot2", [20.0])[0], (8.0, 2.5)) < 0.7
+
+
 @pytest.mark.parametrize("seed", [1, 2, *further(*range(3, 9))])
 def test_nobody_stays_penned_in_a_drawn_corridor(seed):
     outcome = play(draw_scene(seed))
