@@ -387,11 +387,18 @@ class RangedHazards(HazardFinder):
             # After a mayday, the person's legs may reach round the corner. A robot that cannot see them has to stop.
             return self._standing(corners, behind_m, 0.0), coming
 
-        # Walls do not end the ranges of a tag, so only a scan shows when the person has gone out of sight.
-        hidden_s = case.now_s - (self._scanned_s if self._has_tag else self._estimate.newest_s)
+        hidden_s = case.now_s - self._last_seen_s(case.now_s)
         if (is_tag_near and case.is_level) or not may_have_left(hidden_s, case.reach_m, self._speed_m_s):
             return (coming,)
         return self._by_track(case, corners, nearest_m, coming)
+
+    def _last_seen_s(self, now_s: float) -> float:
+        """When the person went out of sight: of the whole team, or of this robot while others still range them."""
+        if self._has_tag:  # walls do not end its ranges
+            return self._scanned_s
+        if self._estimate.is_out_of_sight(now_s):
+            return self._estimate.newest_s
+        return max((one.time_s for one in self._estimate.own_ranges), default=-math.inf)
 
     def _by_track(self, case: _Case, corners: Floats, nearest_m: Floats, coming: Hazard) -> tuple[Hazard, ...]:
         """The hazards of a person who may have walked on, and is at least ``nearest_m`` behind some corners (c, 2).

@@ -25,10 +25,15 @@ CREEP = (0.6, 0.8)
 FAST = (1.0, 1.5)
 
 
-def fastest_m_s(places, hidden_s, *, north_m_s=0.0, has_scans=True, position=(3.3, 0.42), floor=BEND):
-    """The greatest speed along x that the guard permits, if the track has equal shares at some places."""
+def fastest_m_s(places, hidden_s, *, north_m_s=0.0, has_scans=True, position=(3.3, 0.42), floor=BEND, is_ranged=False):
+    """The greatest speed along x that the guard permits, if the track has equal shares at some places.
+
+    The robot has had its last range ``hidden_s`` ago. ``is_ranged`` says that a teammate still ranges the person.
+    """
     told = brief(MISSION)
-    estimate = estimate_with(own_ranges=(), newest_s=0.0, own_range=lambda: None)
+    own = SimpleNamespace(time_s=0.0)
+    estimate = estimate_with(own_ranges=(own,), newest_s=hidden_s if is_ranged else 0.0, own_range=lambda: own)
+    estimate.is_out_of_sight.return_value = not is_ranged
     estimate.where = lambda _: (SimpleNamespace(shape=shapely.box(4, 1, 6, 7), is_near=lambda *_: True), hidden_s)
     particles = np.repeat(places, 400 // len(places), axis=0)
     track = ParticleTrack(hidden_s, particles, np.tile((0.0, north_m_s), (400, 1)))
@@ -95,3 +100,8 @@ def test_later_the_track_decides(places, north_m_s, hidden_s, has_scans, limits_
 
 def test_a_person_just_behind_a_wall_is_far_if_the_walk_round_it_is_long():
     assert is_within(fastest_m_s([(2.8, 1.5)], 15.0, floor=HAIRPIN), FAST)
+
+
+@pytest.mark.parametrize(("hidden_s", "limits_m_s"), [(1.5, CRAWL), (5.0, FAST)])
+def test_the_ranges_of_a_teammate_do_not_prolong_the_crawl(hidden_s, limits_m_s):
+    assert is_within(fastest_m_s([(5.0, 6.0)], hidden_s, is_ranged=True), limits_m_s)
