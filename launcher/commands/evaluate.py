@@ -195,7 +195,7 @@ def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evalua
     """Read the maps, refuse settings that cannot run, and print the settings. No mission is run yet."""
     from launcher.kernels import parts_for, warm_up
     from launcher.simulate.evaluation.benchmark import TIERS
-    from launcher.simulate.evaluation.floors import read_floors
+    from launcher.simulate.evaluation.floors import drop_advice_twins, read_floors
     from launcher.simulate.evaluation.labels import read_labels
     from launcher.simulate.evaluation.methods import check_estimators, check_policies, digest_methods
     from launcher.simulate.evaluation.settings import Settings
@@ -203,6 +203,8 @@ def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evalua
     warm_up(lambda text: tell(text, err), parts_for("points", announces=False, estimator=options.replays))
     with busy("Reading maps ..."):
         groups = read_floors(maps)
+    if options.world == "fast":
+        groups |= {tier: drop_advice_twins(own) for tier, own in groups.items() if tier in TIERS}
     floors = [floor for own in groups.values() for floor in own]
     _check_names([floor.name for floor in floors])
 

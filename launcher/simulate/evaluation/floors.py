@@ -108,6 +108,16 @@ class Floor:
         return f"{text}; crew {', '.join(crew)}" if self.scenario.agents else text
 
 
+def drop_advice_twins(floors: Sequence[Floor]) -> list[Floor]:
+    """Keep only the first of the scenarios in one folder that differ only in their names and the advice.
+
+    The fast world has no advice. It would play their missions twice, and the intervals would count each twice.
+    """
+    scenarios = [floor.scenario for floor in floors]
+    unadvised = [structs.replace(one, name="", agent=structs.replace(one.agent, heeds=False)) for one in scenarios]
+    return [floor for place, floor in enumerate(floors) if unadvised[place] not in unadvised[:place]]
+
+
 def read_floors(named: Sequence[str]) -> dict[str, list[Floor]]:
     """Read scenarios and maps in groups.
 

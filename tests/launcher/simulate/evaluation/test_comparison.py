@@ -10,7 +10,7 @@ import pytest
 from msgspec import structs
 from scipy import stats
 
-from launcher.commands.evaluate import _print_comparison
+from launcher.commands.evaluate import _plan, _print_comparison
 from launcher.review.judging.report_locating import LocatingFigures
 from launcher.simulate.evaluation.comparison import list_comparisons, write_difference, write_mean
 from launcher.simulate.evaluation.figures import CONTACT
@@ -205,6 +205,16 @@ def test_the_hard_benchmark_is_a_tier_of_its_own():
         unadvised = scenarios[f"{name}_unadvised"]
         assert advised.agent.heeds and unadvised.agent == structs.replace(advised.agent, heeds=False)
         assert (unadvised.map, unadvised.seed, unadvised.robots) == (advised.map, advised.seed, advised.robots)
+
+
+@pytest.mark.long
+def test_the_fast_world_plays_no_walk_of_a_benchmark_twice():
+    options = Options(["still"], None, None, None, None, None, None, False, world="fast")
+    groups = _plan(["benchmark", "benchmark-hard"], options, []).groups
+
+    assert len(groups["benchmark"]) == 6
+    names = [floor.name for floor in groups["benchmark-hard"]]
+    assert names == ["blocks_jackals", "blocks_small", "zigzag_jackals", "zigzag_small"]
 
 
 def test_the_benchmark_varies_links_and_advice_and_adds_the_baselines():
