@@ -434,7 +434,7 @@ def step_quickly() -> None:
     """Drive a robot of the fast world, and describe its surroundings."""
     from planning.links.link_model import LinkModel
     from planning.paths.geodesic import GeodesicMap
-    from planning.training.driving import drive_teams
+    from planning.training.driving import Limits, PersonState, drive_teams
     from planning.training.joining import find_joined, find_sight
     from planning.training.surroundings import observe_surroundings
 
@@ -442,9 +442,10 @@ def step_quickly() -> None:
     geodesics = GeodesicMap(rooms.inflated(0.2))
     members = np.array([POINTS[:3]])
     robots = members[:, 1:2].copy()
-    drive_teams(
-        geodesics, np.ones((1, 3)), robots, np.zeros((1, 1, 2)), robots + 1.0, 0.5, POINTS[:1], np.zeros((1, 1))
-    )
+    limits = np.ones((1, len(Limits._fields)))
+    persons = np.ones((1, len(PersonState._fields)))
+    sees_person = np.ones((1, 1), dtype=np.bool_)
+    drive_teams(geodesics, limits, robots, np.zeros((1, 1, 2)), persons, sees_person, robots + 1.0, 0.0, 0.5)
     find_joined(find_sight(members, rooms.triangles))
     observe_surroundings(LinkModel(rooms), geodesics, 0.2, members, np.ones((1, 1), dtype=np.bool_), np.zeros(1))
 

@@ -1,4 +1,4 @@
-"""The same policies in the fast world and in the whole simulation, on floors that are new to both."""
+"""The same policies in the fast world and in the whole simulation, for three kinds of team."""
 
 from __future__ import annotations
 
@@ -12,77 +12,75 @@ from msgspec import structs
 from scipy.stats import spearmanr
 
 from launcher.simulate.evaluation.axes import AS_STATED, read_size, read_walk
-from launcher.simulate.evaluation.comparison import write_difference, write_mean
-from launcher.simulate.evaluation.figures import CONTACT, HOLD_UP, STEERING
-from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.evaluation.floors import Floor, read_floor
 from launcher.simulate.evaluation.missions import Cell, prepare_cell
 from launcher.simulate.evaluation.outcomes import Outcome
-from launcher.simulate.evaluation.summary import compare, mean_of
+from launcher.simulate.fast_world.limits import JACKALS_BY_RADIO, JACKALS_BY_SIGHT, SMALL_BY_SIGHT
 from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED, failures_of
-from tests.figures.table import Size, Table, judged
+from tests.figures.table import Size, Table, judged, percent
 from tests.places import ROOT
 
-FLOORS = {
-    "sight": [f"benchmark/{name}_sight" for name in ("corridor", "ring", "warehouse")]
-    + [f"benchmark-hard/{name}_small" for name in ("blocks", "zigzag")],
-    "radio": [f"benchmark/{name}_radio" for name in ("corridor", "ring", "warehouse")],
-}
+FLOORS = ("benchmark/corridor", "benchmark/ring", "benchmark/warehouse")
 
-LEARNER = "learner:Learner+alone"
-ESCORT = "escort:Escort+alone"
-CORNER_WATCH = "corner_watch:CornerWatch+alone"
-UNFITTED = (LEARNER, CORNER_WATCH, "relaying_policies:ChainOnly+alone", "relaying_policies:EvenRow+alone")
-"""The policies that relay, and that the fast world was not fitted to."""
+BY_RADIO = ("escort:Escort+alone", "learner:Learner+alone")
+BY_SIGHT = (*BY_RADIO, "corner_watch:CornerWatch+alone")
+POLICIES = {SMALL_BY_SIGHT: BY_SIGHT, JACKALS_BY_SIGHT: BY_SIGHT, JACKALS_BY_RADIO: BY_RADIO}
 
-POLICIES = {"sight": ("foresight", ESCORT, *UNFITTED, "still"), "radio": (ESCORT, LEARNER, CORNER_WATCH)}
+AIMS = {SMALL_BY_SIGHT: 5.0, JACKALS_BY_SIGHT: 8.0}
+"""The greatest mean error that is aimed at, in points."""
 
-SEEDS = 2
-DURATION_S = 60.0
+SEEDS = 1
+DURATION_S = 45.0
 
 Timed = tuple[Outcome, float]
 """A mission, and the processor time that it took."""
 
 
 def measure(size: Size, folder: Path) -> Table:
-    sys.path += [str(ROOT / "examples"), str(Path(__file__).parent)]
+    sys.path.append(str(ROOT / "examples"))
     seeds = range(FIRST_SEED, FIRST_SEED + size.count(SEEDS))
     duration_s = size.seconds(DURATION_S)
-    rows = [(links, policy) for links, policies in POLICIES.items() for policy in policies]
 
-    whole = {row: _run(*row, seeds, duration_s, "whole") for row in rows}
-    fast = {row: _run(*row, seeds, duration_s, "fast") for row in rows if row[1] != "foresight"}
+    rows = []
+    notes = []
+    aims = []
+    outcomes = []
+    for team, policies in POLICIES.items():
+        whole, fast = ([_run(team, one, seeds, duration_s, world) for one in policies] for world in ("whole", "fast"))
+        rows += [_write_row(team, *row) for row in zip(policies, whole, fast, strict=True)]
 
-    contact, fast_contact = (
-        [100.0 * one.chain for policy in UNFITTED for one, _ in world["sight", policy]] for world in (whole, fast)
-    )
-    error = fmean(abs(one - other) for one, other in zip(contact, fast_contact, strict=True))
-    correlation = spearmanr(contact, fast_contact).statistic
-    learned, escorted = ([one for one, _ in whole["sight", policy]] for policy in (LEARNER, ESCORT))
-    lead = compare(learned, escorted, lambda one: (one.map, one.seed))
+        all_whole, all_fast = ([one for own in world for one in own] for world in (whole, fast))
+        error = _measure_error(all_whole, all_fast)
+        correlation = spearmanr(_list_contact(all_whole), _list_contact(all_fast)).statistic
+        notes.append(f"For {team}, the mean error is {error:.1f} points, and the rank correlation {correlation:.2f}.")
+        if team in AIMS:
+            aims.append(judged(f"A mean error of {AIMS[team]:g} points at most for {team}", met=error <= AIMS[team]))
+        outcomes += [one for one, _ in all_whole + all_fast]
 
-    counts = {links: len(floors) * len(seeds) for links, floors in FLOORS.items()}
     return Table(
-        ["links", "policy", "contact, %", "progress, m/min", "hold-up, s", "contact in the fast world, %",
-         "mean error, points", "times as fast"],
-        [_write_row(row, whole[row], fast.get(row)) for row in rows],
         [
-            f"Missions of each policy: {counts['sight']} by sight and {counts['radio']} by radio, of {duration_s:g} s.",
-            f"By sight, over the missions of the four policies below `Escort`, the mean error is {error:.1f} points, "
-            f"and the rank correlation {correlation:.2f}.",
-            f"`Learner` minus `Escort` is {write_difference(lead, CONTACT)} points.".replace("*", r"\*"),
+            "team",
+            "policy",
+            "missions",
+            "contact, %",
+            "in the fast world, %",
+            "mean error, points",
+            "greatest error, points",
+            "distance driven, fast to whole",
+            "times as fast",
         ],
-        failures=failures_of([one for world in (whole, fast) for own in world.values() for one, _ in own]),
-        aims=[
-            judged("A mean error of 5 points at most", met=error <= 5.0),
-            judged("A rank correlation of 0.8", met=correlation >= 0.8),
-            judged("The example is clearly above the manual's", met=lead.value > 0.0 and lead.is_clear),
-        ],
-    )  # fmt: skip
+        rows,
+        [f"Each mission lasts {duration_s:g} s.", *notes],
+        failures=failures_of(outcomes),
+        aims=aims,
+    )
 
 
-def _run(links: str, policy: str, seeds: range, duration_s: float, world: str) -> list[Timed]:
-    cells = [_prepare(name, policy, duration_s, world) for name in FLOORS[links]]
+def _run(team: str, policy: str, seeds: range, duration_s: float, world: str) -> list[Timed]:
+    walk = read_walk(AS_STATED)
+    size = read_size(AS_STATED)
+    cells = [prepare_cell(_read(team, name), walk, policy, size, duration_s, world=world) for name in FLOORS]
     missions = [(cell, seed) for cell in cells for seed in seeds]
     if world == "whole":
         return list(run_seeds(lambda number: _time(*missions[number]), range(len(missions))))
@@ -92,12 +90,18 @@ def _run(links: str, policy: str, seeds: range, duration_s: float, world: str) -
     return [_time(*mission) for mission in missions]
 
 
-def _prepare(name: str, policy: str, duration_s: float, world: str) -> Cell:
-    """The person ignores advice in both worlds."""
-    floor = read_floor(name)
-    scenario = structs.replace(floor.scenario, agent=structs.replace(floor.scenario.agent, heeds=False))
-    floor = replace(floor, scenario=scenario)
-    return prepare_cell(floor, read_walk(AS_STATED), policy, read_size(AS_STATED), duration_s, world=world)
+def _read(team: str, name: str) -> Floor:
+    """A floor with a kind of team. The person ignores advice in both worlds."""
+    floor = read_floor(f"{name}_radio" if team == JACKALS_BY_RADIO else f"{name}_sight")
+    scenario = floor.scenario
+    if team == JACKALS_BY_SIGHT:
+        jackals = read_floor("benchmark-hard/zigzag_jackals").scenario
+        scenario = structs.replace(
+            scenario,
+            robots=structs.replace(jackals.robots, count=scenario.robot_count),
+            agent=structs.replace(scenario.agent, speed_m_s=jackals.agent.speed_m_s),
+        )
+    return replace(floor, scenario=structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=False)))
 
 
 def _time(cell: Cell, seed: int) -> Timed:
@@ -105,15 +109,30 @@ def _time(cell: Cell, seed: int) -> Timed:
     return cell.run(seed), time.process_time() - began_s
 
 
-def _write_row(row: tuple[str, str], whole: list[Timed], fast: list[Timed] | None) -> list[str]:
-    links, policy = row
-    outcomes = [one for one, _ in whole]
-    cells = [links, f"`{policy.rpartition(':')[2].removesuffix('+alone')}`"]
-    cells += [write_mean(mean_of(figure.read_all(outcomes)), figure) for figure in STEERING[:2]]
-    cells.append(f"{max(HOLD_UP.read_all(outcomes)):.1f}")
-    if fast is None:
-        return [*cells, "–", "–", "–"]
+def _list_contact(missions: list[Timed]) -> list[float]:
+    return [one.chain for one, _ in missions]
 
-    error = fmean(abs(one.chain - other.chain) for one, (other, _) in zip(outcomes, fast, strict=True))
-    ratio = sum(spent_s for _, spent_s in whole) / sum(spent_s for _, spent_s in fast)
-    return [*cells, write_mean(mean_of(one.chain for one, _ in fast), CONTACT), f"{100.0 * error:.1f}", f"{ratio:.0f}"]
+
+def _list_errors(whole: list[Timed], fast: list[Timed]) -> list[float]:
+    """The error of each mission's contact, in points."""
+    return [100.0 * abs(one - other) for one, other in zip(_list_contact(whole), _list_contact(fast), strict=True)]
+
+
+def _measure_error(whole: list[Timed], fast: list[Timed]) -> float:
+    return fmean(_list_errors(whole, fast))
+
+
+def _write_row(team: str, policy: str, whole: list[Timed], fast: list[Timed]) -> list[str]:
+    driven = sum(one.driven_m for one, _ in fast) / sum(one.driven_m for one, _ in whole)
+    speed = sum(spent_s for _, spent_s in whole) / sum(spent_s for _, spent_s in fast)
+    return [
+        team,
+        f"`{policy.rpartition(':')[2].removesuffix('+alone')}`",
+        str(len(whole)),
+        percent(fmean(_list_contact(whole))),
+        percent(fmean(_list_contact(fast))),
+        f"{_measure_error(whole, fast):.1f}",
+        f"{max(_list_errors(whole, fast)):.0f}",
+        f"{driven:.1f}",
+        f"{speed:.0f}",
+    ]

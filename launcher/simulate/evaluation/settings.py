@@ -31,7 +31,7 @@ from launcher.simulate.evaluation.methods import (
 )
 from launcher.simulate.evaluation.missions import faults_by_role
 from launcher.simulate.evaluation.sweep import Sweep
-from launcher.simulate.fast_world.limits import list_left_out
+from launcher.simulate.fast_world.limits import describe_error, list_left_out
 from launcher.wording import counted, text_of
 
 USUAL_S: Final = 90.0
@@ -193,10 +193,13 @@ class Settings:
         return [*dict.fromkeys(labels)]
 
     def describe_fast_world(self, floors: Sequence[Floor]) -> Iterator[str]:
-        """If the fast world is used, say which parts of the scenarios it leaves out."""
-        left_out = dict.fromkeys(what for floor in floors for what in list_left_out(floor.scenario))
-        if self.world == "fast" and left_out:
+        """If the fast world is used, say which parts of the scenarios it leaves out, and where it is far off."""
+        if self.world != "fast":
+            return
+
+        if left_out := dict.fromkeys(what for floor in floors for what in list_left_out(floor.scenario)):
             yield f"The fast world leaves out {', '.join(left_out)}."
+        yield from filter(None, dict.fromkeys(describe_error(floor.scenario) for floor in floors))
 
     def _describe_unused(self, floor: Floor) -> Iterator[str]:
         """A sentence for the scenario's own policy and estimator, if they do not run."""

@@ -39,11 +39,13 @@ class ModelledEstimate:
     Attributes:
         position: the estimate. Before the first range, it is at the base station, or where the person may hide.
         ranged_s: the mission time of the last range; -inf before the first.
+        ranged_at: the estimate at that time.
     """
 
     def __init__(self, roadmap: Roadmap, chance: np.random.Generator) -> None:
         self.position = roadmap.team.base_position
         self.ranged_s = -math.inf
+        self.ranged_at = self.position
 
         self._roadmap = roadmap
         self._sight = roadmap.links.sight
@@ -73,6 +75,7 @@ class ModelledEstimate:
 
         self._move_to((x, y))
         self.ranged_s = now_s
+        self.ranged_at = self.position
         self._searched = None
 
     def miss(self, radios: Sequence[Sequence[float]], now_s: float) -> None:

@@ -1,4 +1,4 @@
-"""Says which scenarios the fast world refuses, and which parts of the accepted scenarios it leaves out."""
+"""Says which scenarios the fast world refuses, which parts of the others it leaves out, and where it misleads."""
 
 from __future__ import annotations
 
@@ -14,6 +14,13 @@ from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from planning.environment import Environment
 
 ADVICE: Final = "the advice"
+
+SMALL_BY_SIGHT: Final = "small robots by sight"
+JACKALS_BY_SIGHT: Final = "Jackals by sight"
+JACKALS_BY_RADIO: Final = "Jackals by radio"
+
+FAR_OFF: Final = (JACKALS_BY_SIGHT, JACKALS_BY_RADIO)
+"""The kinds of team whose mean error exceeds ten points in docs/reference/measurements.md."""
 
 
 def check_scenario(file: Path, scenario: Scenario, floor: Environment) -> None:
@@ -58,3 +65,21 @@ def list_left_out(scenario: Scenario) -> list[str]:
         "the simulator": scenario.world.simulator is not None,
     }
     return [what for what, is_there in has.items() if is_there]
+
+
+def describe_error(scenario: Scenario) -> str:
+    """A warning if the fast world is far off for the measured kind of team that is most like this one; else empty."""
+    robots = [one.robots for one in scenario.by_robot.values()]
+    if scenario.radio.links == "radio":
+        kind = JACKALS_BY_RADIO
+    elif any(one.profile or one.latency_s or one.deceleration_m_s2 for one in robots):
+        kind = JACKALS_BY_SIGHT
+    else:
+        kind = SMALL_BY_SIGHT
+
+    if kind not in FAR_OFF:
+        return ""
+    return (
+        f"For teams like {kind}, contact in the fast world is off by more than ten points on average, "
+        "so check your results in the whole simulation."
+    )

@@ -20,20 +20,14 @@ from agents.policies.whereabouts import Whereabouts, announce
 from launcher.describe.scenario_file.preparation import Preparation
 from launcher.simulate.fast_world.air import Air
 from launcher.simulate.fast_world.estimate import ModelledEstimate
+from launcher.simulate.fast_world.robots import derive_limits
 from launcher.simulate.fast_world.starts import draw_start
 from launcher.simulate.fast_world.walker import Walker
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
-from planning.training.driving import drive_teams
+from planning.training.driving import PersonState, drive_teams
 from planning.world.world import World
 from protocol.messages import Plan, Point
-
-PACE: Final = 0.8
-"""The robots' speed, as a share of their top speed. The value is fitted to the whole simulation, in which robots slow
-down near walls and teammates."""
-
-KEEPS_M: Final = 1.3
-"""Least distance to which a robot approaches a person whom it sees. The value is chosen, not fitted."""
 
 LATE_S: Final = 0.2
 """Delay from the moment at which a policy gets its situation until the robots have their new goals."""
@@ -68,7 +62,7 @@ class FastWorld:
     Attributes:
         site: the site, as a policy gets it in the whole simulation.
         robots: the names of the k robots.
-        limits: (k, 3): the robots' limits, as :func:`~planning.training.driving.drive_teams` takes them.
+        limits: the :class:`~planning.training.driving.Limits` of each robot, as k rows.
         walks: the shortest paths of the person.
         air: the true radio.
         step_s: the length of a step.
@@ -87,12 +81,9 @@ class FastWorld:
         self.step_s = mission.planning_period_s
         self.air = Air(ready.casting.truth.scenery.true_radio(mission.radio), ready.true_floor)
 
-        limits = []
-        for build in map(mission.build_of, self.robots):
-            wheels = build.wheel_limits
-            turning = (wheels.gain_m_s2, wheels.turning_rad_s) if build.body == "differential" else (math.inf, math.inf)
-            limits.append((PACE * build.robot_speed_m_s, *turning))
-        self.limits = np.array(limits)
+        briefing = self.site.roadmap.briefing
+        has_wheels = {name: mission.build_of(name).body == "differential" for name in self.robots}
+        self.limits = np.array([derive_limits(briefing, name, has_wheels=has_wheels[name]) for name in self.robots])
 
         truth = World(ready.true_floor, mission.base_station.start)
         self.walks = truth.space(mission.agent_radius_m, mission.tracked_agent.start).geodesics
@@ -188,23 +179,21 @@ class FastMission:
         """Advance b ≥ 1 missions of one world by one step, with their goals (b, k, 2). No mission affects another."""
         world = missions[0].world
         rows = world.rows
-        for one in missions:
-            one._walk()
+        persons = np.array([one._walk() for one in missions])
 
         members = np.array([one.members for one in missions])
         motions = np.array([one._motions for one in missions])
         old_goals = np.array([one._goals for one in missions])
         is_heard = np.array([one.connections.is_heard[rows] for one in missions])
-        keeps_m = KEEPS_M * np.array([one.connections.sees_person[rows] for one in missions])
+        sees_person = np.array([one.connections.sees_person[rows] for one in missions])
 
         # The robots follow their old goals until the new ones arrive.
         robots = members[:, rows].copy()
-        persons = members[:, -1].copy()
         late_s = min(LATE_S, world.step_s)
         goals = np.where(is_heard[:, :, None], goals, old_goals)
-        drive = partial(drive_teams, world.site.geodesics, world.limits, robots, motions)
-        before_m = drive(old_goals, late_s, persons, keeps_m).tolist()
-        after_m = drive(goals, world.step_s - late_s, persons, keeps_m).tolist()
+        drive = partial(drive_teams, world.site.geodesics, world.limits, robots, motions, persons, sees_person)
+        before_m = drive(old_goals, 0.0, late_s).tolist()
+        after_m = drive(goals, late_s, world.step_s).tolist()
         members[:, rows] = robots
 
         coverages = [one._coverage for one in missions]
@@ -221,14 +210,21 @@ class FastMission:
             one._goals = goals[i]
             one._sense()
 
-    def _walk(self) -> None:
-        """Advance the time and the person by one step."""
-        self.time_s += self.world.step_s
+    def _walk(self) -> PersonState:
+        """Advance the time and the person by one step. Returns the person's state at the start of that step."""
+        step_s = self.world.step_s
         x, y = self.walker.position
+        if self._person.announces:
+            located = x, y, 0.0
+        else:
+            located = *self._estimate.ranged_at, self.time_s - self._estimate.ranged_s
+
+        self.time_s += step_s
         self.walker.walk_until(self.time_s)
         self.members[-1] = next_x, next_y = self.walker.position
         if (next_x, next_y) != (x, y):
             self._heading_rad = math.atan2(next_y - y, next_x - x)
+        return PersonState(x, y, (next_x - x) / step_s, (next_y - y) / step_s, *located)
 
     def _draw_starts(self, robots: Floats, person: Point, chance: np.random.Generator) -> tuple[Floats, Point]:
         """Drawn starts for the robots (k, 2) and the person. A member for which no draw fits keeps the given start."""

@@ -18,7 +18,7 @@ from launcher.simulate.evaluation.axes import AS_STATED, STILL, TeamSize, read_s
 from launcher.simulate.evaluation.floors import Floor, read_floors
 from launcher.simulate.evaluation.missions import prepare_cell
 from launcher.simulate.evaluation.settings import USUAL_S
-from launcher.simulate.fast_world.limits import ADVICE, list_left_out
+from launcher.simulate.fast_world.limits import ADVICE, describe_error, list_left_out
 
 Floors: TypeAlias = str | PathLike[str] | Sequence[str | PathLike[str]]
 
@@ -84,6 +84,8 @@ def prepare_stages(floors: Floors, robots: int | None, duration_s: float | None)
         stages.append(Stage(floor, size, duration_s or floor.scenario.duration_s or USUAL_S, uuid4()))
         if left_out := [what for what in list_left_out(floor.scenario) if what != ADVICE]:
             warnings.warn(f"{floor.name}: the fast world leaves out {', '.join(left_out)}", stacklevel=3)
+        if error := describe_error(floor.scenario):
+            warnings.warn(error, stacklevel=3)
 
     first = stages[0]
     if other := next((one for one in stages if one.world.robots != first.world.robots), None):

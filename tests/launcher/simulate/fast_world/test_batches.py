@@ -71,6 +71,7 @@ def test_each_episode_has_its_own_observer_and_notes(floors):
 
 
 @pytest.mark.long
+@pytest.mark.filterwarnings("ignore:For teams like")
 def test_each_episode_has_its_own_shadowing():
     with pytest.warns(UserWarning, match="leaves out the faults"):
         envs = make_both("benchmark/ring_radio")

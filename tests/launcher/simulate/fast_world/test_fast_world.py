@@ -122,6 +122,19 @@ def test_ranges_pass_walls_if_they_truly_do_whatever_the_team_is_told(tmp_path, 
     assert "Whereabouts(center=" in repr(SEEN[-1])
 
 
+def test_a_robot_stays_farther_from_the_person_if_it_needs_longer_to_stop(tmp_path):
+    """The robot is sent to the person, who stands. A latency of 0.5 s lets them come 0.5 m nearer at 1 m/s."""
+    gaps_m = []
+    for latency_s in (0.1, 0.6):
+        file = write_scene(tmp_path, goal=(8.5, 3.0), starts=[(2.0, 3.0)])
+        file.write_text(file.read_text().replace("1.4 }", f'1.4, profile = "jackal", latency_s = {latency_s} }}'))
+        mission = FastMission(prepare(file, "still").fast_world, 0)
+        for _ in range(30):
+            mission.step(np.array([(8.5, 3.0)]))
+        gaps_m.append(math.dist(*mission.members[1:]))
+    assert gaps_m[0] > 0.334 + 0.2 and gaps_m[1] - gaps_m[0] == pytest.approx(0.5, abs=0.05)
+
+
 def test_a_single_range_through_a_wall_tells_no_direction(tmp_path):
     file = write_scene(tmp_path, "ranging.simulated.through_walls = true")
     estimate = FastMission(prepare(file, "still").fast_world, 0, start=(7.5, 6.5)).situate()

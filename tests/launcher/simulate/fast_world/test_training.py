@@ -99,6 +99,7 @@ def test_what_does_not_fit_is_refused(scene):
             TeamEnv(scene).step(actions)
 
 
+@pytest.mark.filterwarnings("ignore:For teams like")
 def test_the_true_radio_reaches_the_observations_only_through_who_is_heard(tmp_path):
     radio = 'radio = { model = "path-loss", links = "radio" }\nworld.radio.wall_db = '
     seen = []
