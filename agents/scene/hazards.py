@@ -141,6 +141,8 @@ class HazardFinder(ABC):
         appears until it stands.
         """
         stops_s = self._period_s + body.stopping_m(0.5 * self._creep_m_s) / (0.5 * self._creep_m_s)
+        if self._lies:  # their body reaches out from wherever they get to meanwhile
+            behind_m = behind_m - self._speed_m_s * stops_s
         return self._walking(corners, self._period_s, behind_m, CREEP_M / stops_s)
 
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:

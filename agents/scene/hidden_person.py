@@ -36,7 +36,7 @@ def may_have_left(hidden_s: float, reach_m: float, speed_m_s: float) -> bool:
 
 
 def measure_likely_m(
-    corners: Floats, sample: TrackSample, near: Vicinity, reach_m: float, *, has_scans: bool
+    corners: Floats, sample: TrackSample, near: Vicinity, reach_m: float, *, is_noticed: bool
 ) -> Floats:
     """How far (c,) the track puts the person behind each of some corners (c, 2), in metres.
 
@@ -45,10 +45,10 @@ def measure_likely_m(
         sample: the track's particles.
         near: the floor around the robot.
         reach_m: the robot's stopping reach. A walk that is longer may be returned as this length.
-        has_scans: whether a scanner would show a person who comes. The distance is then the walk from all but the
-            nearest particles. Without a scanner, it is 0 wherever the track expects the person, and else infinite.
+        is_noticed: whether a scanner would show the person as they come. The distance is then the walk from all but the
+            nearest particles. Otherwise it is 0 wherever the track expects the person, and infinite elsewhere.
     """
-    if not has_scans:
+    if not is_noticed:
         return np.where(is_expected_at(corners, sample.places, sample.velocities), 0.0, math.inf)
 
     if sample.is_unfolded:  # the walls of other levels are not known here

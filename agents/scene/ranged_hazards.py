@@ -412,7 +412,8 @@ class RangedHazards(HazardFinder):
         if (sample := self._sample_track(case)) is None:
             return (coming,)
 
-        likely_m = measure_likely_m(corners, sample, case.near, case.reach_m, has_scans=case.has_scans)
+        is_noticed = case.has_scans and not self._lies  # a scanner may look over a person on the floor
+        likely_m = measure_likely_m(corners, sample, case.near, case.reach_m, is_noticed=is_noticed)
         likely = self._coming_back(corners, np.maximum(nearest_m, likely_m), case.body)
         if not case.has_scans:
             return likely, creeping, at_corner

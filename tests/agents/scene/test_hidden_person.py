@@ -25,7 +25,9 @@ CREEP = (0.6, 0.8)
 FAST = (1.0, 1.5)
 
 
-def fastest_m_s(places, hidden_s, *, north_m_s=0.0, has_scans=True, position=(3.3, 0.42), floor=BEND, is_ranged=False):
+def fastest_m_s(
+    places, hidden_s, *, north_m_s=0.0, has_scans=True, position=(3.3, 0.42), floor=BEND, is_ranged=False, lies=False
+):
     """The greatest speed along x that the guard permits, if the track has equal shares at some places.
 
     The robot has had its last range ``hidden_s`` ago. ``is_ranged`` says that a teammate still ranges the person.
@@ -39,6 +41,7 @@ def fastest_m_s(places, hidden_s, *, north_m_s=0.0, has_scans=True, position=(3.
     track = ParticleTrack(hidden_s, particles, np.tile((0.0, north_m_s), (400, 1)))
     robot = told.team.robots["robot1"]
     finder = RangedHazards(robot, told.team.first_person, told.ranging, estimate, None, track=lambda: track)
+    finder.may_lie = lambda _: lies
 
     scans = SimpleNamespace(latest=SimpleNamespace(time_s=hidden_s), movers=[])
     near = Vicinity(SimpleNamespace(possible=floor, corners=list_corners(floor)), position)
@@ -105,3 +108,9 @@ def test_a_person_just_behind_a_wall_is_far_if_the_walk_round_it_is_long():
 @pytest.mark.parametrize(("hidden_s", "limits_m_s"), [(1.5, CRAWL), (5.0, FAST)])
 def test_the_ranges_of_a_teammate_do_not_prolong_the_crawl(hidden_s, limits_m_s):
     assert is_within(fastest_m_s([(5.0, 6.0)], hidden_s, is_ranged=True), limits_m_s)
+
+
+@pytest.mark.parametrize("has_scans", [True, False])
+@pytest.mark.parametrize("position", [(1.4, 0.42), (3.3, 0.42)])
+def test_a_robot_crawls_from_afar_at_a_corner_behind_which_the_person_may_lie(position, has_scans):
+    assert is_within(fastest_m_s([(5.0, 2.5)], 6.0, has_scans=has_scans, position=position, lies=True), CRAWL)
