@@ -397,8 +397,8 @@ class RangedHazards(HazardFinder):
         if self._has_tag:  # walls do not end its ranges
             return self._scanned_s
         if self._estimate.is_out_of_sight(now_s):
-            return self._estimate.newest_s
-        return max((one.time_s for one in self._estimate.own_ranges), default=-math.inf)
+            return max(self._scanned_s, self._estimate.newest_s)
+        return max([self._scanned_s, *(one.time_s for one in self._estimate.own_ranges)])
 
     def _by_track(self, case: _Case, corners: Floats, nearest_m: Floats, coming: Hazard) -> tuple[Hazard, ...]:
         """The hazards of a person who may have walked on, and is at least ``nearest_m`` behind some corners (c, 2).

@@ -26,7 +26,16 @@ FAST = (1.0, 1.5)
 
 
 def fastest_m_s(
-    places, hidden_s, *, north_m_s=0.0, has_scans=True, position=(3.3, 0.42), floor=BEND, is_ranged=False, lies=False
+    places,
+    hidden_s,
+    *,
+    north_m_s=0.0,
+    has_scans=True,
+    position=(3.3, 0.42),
+    floor=BEND,
+    is_ranged=False,
+    lies=False,
+    scanned_s=-math.inf,
 ):
     """The greatest speed along x that the guard permits, if the track has equal shares at some places.
 
@@ -41,6 +50,7 @@ def fastest_m_s(
     track = ParticleTrack(hidden_s, particles, np.tile((0.0, north_m_s), (400, 1)))
     robot = told.team.robots["robot1"]
     finder = RangedHazards(robot, told.team.first_person, told.ranging, estimate, None, track=lambda: track)
+    finder._scanned_s = scanned_s
     finder.may_lie = lambda _: lies
 
     scans = SimpleNamespace(latest=SimpleNamespace(time_s=hidden_s), movers=[])
@@ -89,6 +99,7 @@ def test_a_robot_may_be_faster_the_wider_it_passes():
 @pytest.mark.parametrize(
     ("places", "north_m_s", "hidden_s", "has_scans", "limits_m_s"),
     [
+        pytest.param([(5.0, 2.5)], 0.0, 5.0, True, CRAWL, id="they linger within its reach"),
         pytest.param([(5.0, 4.0)], 1.3, 5.0, True, FAST, id="they walk on"),
         pytest.param([(5.0, 6.0)], 0.0, 5.0, True, FAST, id="they stand beyond its reach"),
         pytest.param([(5.0, 4.0)], 0.0, 5.0, False, CRAWL, id="they stand there, and it has no scanner"),
@@ -114,3 +125,8 @@ def test_the_ranges_of_a_teammate_do_not_prolong_the_crawl(hidden_s, limits_m_s)
 @pytest.mark.parametrize("position", [(1.4, 0.42), (3.3, 0.42)])
 def test_a_robot_crawls_from_afar_at_a_corner_behind_which_the_person_may_lie(position, has_scans):
     assert is_within(fastest_m_s([(5.0, 2.5)], 6.0, has_scans=has_scans, position=position, lies=True), CRAWL)
+
+
+def test_the_wait_begins_at_the_last_scan_of_the_person_if_that_is_later_than_the_last_range():
+    assert is_within(fastest_m_s([(5.0, 6.0)], 3.0), FAST)
+    assert is_within(fastest_m_s([(5.0, 6.0)], 3.0, scanned_s=0.9), CRAWL)
