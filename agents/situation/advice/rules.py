@@ -110,7 +110,8 @@ def gap(now: AdviceSnapshot) -> Iterator[Advice]:
         way = now.breaks.way_back(request.position, found.position)
         yield make_advice("back", f"{name_gap(found)}, and may lose {now.called}", words.FOLLOW, way=way)
     elif for_s is not None and not now.drives:
-        yield make_advice("wait", name_gap(found), f"{CLOSING} has been sent to close the gap.")
+        # No robot drives, and the robots cannot tell a gap from a dead base station. So the text promises nothing.
+        yield make_advice("wait", name_gap(found), f"{CLOSING} will try to reach the base station.")
     elif found.closes_in_s is not None:
         yield make_advice("wait", name_gap(found), text, for_s)
     elif found.silent or now.now_s >= now.hopeful_s + UNEXPLAINED_S:

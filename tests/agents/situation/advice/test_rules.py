@@ -320,7 +320,7 @@ def test_margins_alone_advise_without_robots_and_without_a_position(look):
 @pytest.mark.parametrize(
     ("facts", "text"),
     [
-        ({}, "Wait here. A robot has been sent to close the gap."),
+        ({}, "Wait here. A robot will try to reach the base station."),
         ({"drives": True}, "Wait here. A robot is closing the gap, about 8 s."),
         ({"is_held": True}, AT_THE_END),
     ],
