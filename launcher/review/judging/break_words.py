@@ -198,7 +198,10 @@ def _name_first_remedy(one: Break, naming: Naming) -> str:
     """Return the remedy for what began a break."""
     shown = one.shown
     if (fault := shown.fault) is not None:
-        is_relay = fault.kind in SILENCING and fault.who[0] not in (shown.agent, BASE)
+        is_silence = fault.kind in SILENCING
+        is_relay = is_silence and fault.who[0] not in (shown.agent, BASE)
+        if is_silence and not is_relay and fault.until_s is None:
+            return f"end that fault sooner; no robot can replace {naming.call(fault.who[0])}"
         spare = "; to outlast such a loss, add a spare relay and redundancy = 2" if is_relay else ""
         return (_ADD_RADIO if _count_outlasted_s(shown) else "nothing needs repair") + spare
     if one.measured and one.true and (shown.diagnosis is None or shown.diagnosis.cause == "unknown"):

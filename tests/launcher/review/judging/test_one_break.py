@@ -159,6 +159,13 @@ def test_a_cause_that_only_the_truth_has_heads_the_break_and_a_dead_robot_is_dra
     assert '<title>robot1</title><circle class="robot gone"' in card
 
 
+def test_a_base_station_that_stays_dead_has_a_remedy() -> None:
+    records = [*tracks("base", BASE, end_s=3.6), *tracks("agent", PERSON), *tracks("robot1", ROBOT)]
+    records += [(4.0, "launcher", Mishap(kind="kill", who=("base",), text="base is gone"))]
+    (one,) = list_breaks(review(MISSION, records).metrics)
+    assert word_break(one).remedy == "end that fault sooner; no robot can replace base"
+
+
 def a_partition(*, ends_s: float = 4.0, is_ranged: bool = False) -> Records:
     """The person is cut off at 2 s, and out of sight from 3 s to 16 s. A robot waits for them until 14 s."""
     cut = Mishap(kind="partition", who=("agent",), text="cut off", cut=(("agent", "base"), ("agent", "robot1")))
