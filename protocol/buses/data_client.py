@@ -74,7 +74,7 @@ class DataClient:
             reader.start()
             self._readers.append(reader)
 
-    def put(self, channel: str, payload: bytes, agent: str = "") -> None:
+    def put(self, channel: str, payload: bytes, agent: str = "", *, encoding: str | None = None) -> None:
         """Send a message to the other end, or to one person of a crew. Only a receipt proves that the peer has it."""
         key = keys.data_key(self._team, self.sender, channel, agent)
         is_voice = channel == VOICE
@@ -82,6 +82,7 @@ class DataClient:
             self._session.put(
                 key,
                 payload,
+                encoding=encoding,
                 attachment=None if self._identity is None else self._identity.seal(key, payload),
                 congestion_control=zenoh.CongestionControl.DROP if is_voice else zenoh.CongestionControl.BLOCK,
                 priority=zenoh.Priority.DATA if is_voice else zenoh.Priority.DATA_LOW,

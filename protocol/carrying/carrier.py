@@ -18,6 +18,7 @@ from msgspec import structs
 from protocol.carrying import channels
 from protocol.carrying.channels import BUILT_IN, LONGEST_BYTES, ChannelKind, Lane
 from protocol.carrying.latest import LatestInflow, LatestOutflow
+from protocol.carrying.mayday_time import date_mayday
 from protocol.carrying.notices import Capacity, PastText, Receipt, digest_of
 from protocol.carrying.pacing import Pacer
 from protocol.carrying.packets import (
@@ -208,7 +209,8 @@ class Carrier:
         if reason := self._object_to(sender, channel, agent, len(payload)):
             return [_receipt(Datum(sender[:32], channel[:32], payload), agent[:32], "refused", reason)]
 
-        datum = Datum(sender, channel, payload, encoding[:200], now_s)
+        taken_s = date_mayday(encoding, self._last_mayday_s(), now_s) if channel == channels.MAYDAY else now_s
+        datum = Datum(sender, channel, payload, encoding[:200], taken_s)
         kind = self._kinds[channel]
         ends = [self._ends[agent]] if agent else list(self._ends.values())
         if kind == "voice":
@@ -436,6 +438,10 @@ class Carrier:
     def _hand_on(self, packet: Packet) -> Iterator[Handover]:
         if (neighbour := next_hop(self._links(), packet.to, packet.passed)) is not None:
             yield Handover(neighbour, encode_packet(packet), _lane(packet))
+
+    def _last_mayday_s(self) -> float:
+        sent = (text for text in self._texts.past if text.channel == channels.MAYDAY and text.state != "received")
+        return max((text.at_s for text in sent), default=-math.inf)
 
     def _remember(
         self, datum: Datum, state: Literal["waiting", "received"], agent: str, waits_for: tuple[str, ...] = ()

@@ -1,7 +1,7 @@
 """The two texts with which an operator answers a mayday: one acknowledges the call, and the other ends it.
 
-Both texts travel on the channel ``mayday``. They identify the call by the mission time at which the caller's peer
-accepted the call. So an answer that was delayed by a break of contact is never applied to a later call.
+Both texts travel on the channel ``mayday``. They identify the call by its mission time. So an answer that was delayed
+by a break of contact is never applied to a later call.
 """
 
 from __future__ import annotations

@@ -35,7 +35,7 @@ class Datum(msgspec.Struct, frozen=True, array_like=True):
     encoding: str = ""
     """zenoh's name for the format of the payload, as the sender gave it."""
     taken_s: MissionTime = 0.0
-    """The time at which the sender's peer accepted the message."""
+    """The time at which the sender's peer accepted the message. For a mayday, it is the time of the call."""
 
 
 class StreamPiece(msgspec.Struct, frozen=True, array_like=True, tag=0):

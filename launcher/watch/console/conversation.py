@@ -58,7 +58,7 @@ class Conversation:
         """Whether there are texts that the peer has neither accepted nor refused."""
         return bool(self._put_s)
 
-    def write(self, token: str, channel: str, text: str, now_s: float, agent: str = "") -> None:
+    def write(self, token: str, channel: str, text: str, at_s: float, agent: str = "") -> None:
         """Add a page's text, for one person of a crew or for all. A text with a repeated token is sent only once."""
         if token not in self._lines:
             self._put_s[token] = -math.inf
@@ -68,7 +68,7 @@ class Conversation:
                     sender=self._sender,
                     channel=channel,
                     text=text,
-                    at_s=now_s,
+                    at_s=at_s,
                     state="sending",
                     agents=_named(agent),
                 )

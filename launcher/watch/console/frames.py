@@ -339,6 +339,8 @@ class Write(_Sending, frozen=True, kw_only=True, tag="write"):
     text: Annotated[str, msgspec.Meta(min_length=1)]
     agent: Name | None = None
     """The person of a crew whom the text is for; None for all."""
+    age_s: Annotated[float, msgspec.Meta(ge=0.0)] = 0.0
+    """Time for which the text has waited in the page, by the wall clock."""
 
 
 class Acknowledge(_Sending, frozen=True, kw_only=True, tag="acknowledge"):

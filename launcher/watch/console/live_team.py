@@ -140,7 +140,7 @@ class LiveTeam:
         )
 
         has_peer = any(person in mission.processes for person in mission.persons)
-        self.talk = Talk(mission.team, mission.base_station, now_s, identity) if has_peer else None
+        self.talk = Talk(mission, mission.base_station, now_s, identity) if has_peer else None
         """The pages' link to the base station, for texts and voice; None if no person carries a peer."""
         self._launcher = ThreadPoolExecutor(1, "console faults")
         self._causing: list[tuple[int, Future[str], Reply]] = []

@@ -7,12 +7,13 @@ import threading
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 
-from agents.mission import RosterEntry
+from agents.mission import Mission, RosterEntry
 from launcher.watch.console.conversation import SHOWN_CHANNELS, Conversation
 from launcher.watch.console.frames import Acknowledge, CapacityFrame, ConsoleFrame, TextLine, TextsFrame, Write
 from protocol.buses.data_client import ANSWER_WITHIN_S, DataClient, Tidings
 from protocol.carrying.channels import MAYDAY, VOICE
-from protocol.carrying.mayday_answers import acknowledgement_of, ending_of
+from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_answer
+from protocol.carrying.mayday_time import encoding_of
 from protocol.carrying.notices import Capacity, Receipt
 
 if TYPE_CHECKING:
@@ -54,16 +55,19 @@ class Talk:
     """The link of a server's pages to the base station or to the person's peer. Any thread may call it.
 
     Args:
-        team: the team's name.
+        mission: the team's mission.
         peer: the peer at this end of the chain.
         now_s: returns the mission time.
         identity: the identity under which to send, in a team that has credentials.
     """
 
-    def __init__(self, team: str, peer: RosterEntry, now_s: Callable[[], float], identity: Identity | None) -> None:
+    def __init__(
+        self, mission: Mission, peer: RosterEntry, now_s: Callable[[], float], identity: Identity | None
+    ) -> None:
         self.play: Callable[[bytes], None] = lambda _: None
         """The callback for each packet of voice that arrives. It is called from another thread."""
         self._now_s = now_s
+        self._real_time_factor = mission.real_time_factor
         self._lock = threading.Lock()
         self._changed = threading.Event()
         self._open = True
@@ -75,7 +79,8 @@ class Talk:
         replaced as a whole, because other threads read it."""
         self._refusal = "", -math.inf
         self._told: list[ConsoleFrame] = []
-        self._client = DataClient(team, peer.name, peer.endpoint, self._hear, identity, (*SHOWN_CHANNELS, VOICE))
+        channels = (*SHOWN_CHANNELS, VOICE)
+        self._client = DataClient(mission.team, peer.name, peer.endpoint, self._hear, identity, channels)
         self._following = threading.Thread(target=self._follow_texts, name="talk", daemon=True)
         self._following.start()
 
@@ -112,14 +117,16 @@ class Talk:
 
     def write(self, wish: Write | Acknowledge) -> None:
         """Send a page's text, or its answer to a mayday. The text is queued here while the peer is down."""
+        at_s = self._now_s()
         if isinstance(wish, Write):
             channel = str(wish.channel)
             text = wish.text
+            at_s = max(at_s - wish.age_s * self._real_time_factor, 0.0)
         else:
             channel = MAYDAY
             text = (ending_of if wish.ends else acknowledgement_of)(wish.at_s)
         with self._lock:
-            self._conversation.write(wish.token, channel, text, self._now_s(), wish.agent or "")
+            self._conversation.write(wish.token, channel, text, at_s, wish.agent or "")
         self._changed.set()
 
     def speak(self, page: object, packet: bytes, agent: str = "") -> None:
@@ -156,6 +163,8 @@ class Talk:
                 due = [] if past is None else self._conversation.learn(past, self._now_s())
                 hurries = past is None or self._conversation.is_sending
             for line in due:
-                self._client.put(line.channel, line.text.encode(), *line.agents)
+                is_call = line.channel == MAYDAY and not is_answer(line.text)
+                encoding = encoding_of(line.at_s) if is_call else None
+                self._client.put(line.channel, line.text.encode(), *line.agents, encoding=encoding)
             self._changed.wait(HURRY_S if hurries else ASK_S)
             self._changed.clear()

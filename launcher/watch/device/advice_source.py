@@ -71,7 +71,7 @@ class AdviceSource:
             kinds={"advice", *SIGNAL_KINDS},
             identity=identity,
         )
-        self.talk = Talk(mission.team, person, now_s, identity)
+        self.talk = Talk(mission, person, now_s, identity)
         """The pages' link to the person's peer, for texts and voice."""
 
     def greeting(self) -> list[ConsoleFrame]:

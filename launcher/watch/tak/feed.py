@@ -80,7 +80,7 @@ class _HeardTeam:
         self._inbox = Inbox[None]()
         identity = identity_of(mission, LAUNCHER, self._clock.unix_s)
         self._bus = watch_team(mission, f"tak_{secrets.token_hex(4)}", self._inbox.put, HEARD_KINDS, identity)
-        self._talk = Talk(mission.team, mission.base_station, self._clock.now_s, identity)
+        self._talk = Talk(mission, mission.base_station, self._clock.now_s, identity)
         self.begin_anew()
 
     def begin_anew(self) -> None:

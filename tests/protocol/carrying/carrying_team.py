@@ -68,8 +68,8 @@ class Row:
         self._due_s[name] = math.inf
         self._carry_out(name, [])
 
-    def put(self, name, channel, payload, sender=None):
-        self._carry_out(name, self.carriers[name].put(sender or name, channel, payload, "", self.time.now_s))
+    def put(self, name, channel, payload, sender=None, encoding=""):
+        self._carry_out(name, self.carriers[name].put(sender or name, channel, payload, encoding, self.time.now_s))
 
     def run(self, seconds):
         self.time.run_until(self.time.now_s + seconds)

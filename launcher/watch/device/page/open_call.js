@@ -13,6 +13,8 @@ const KEY = "sightline mayday";
 export class OpenCall {
   /** @type {TextLine | null} the call as last seen; null: none is open */
   #kept = null;
+  /** @type {number | null} when the open call was made, by the wall clock */
+  #called_ms = null;
   /**
    * Identifies the mission and the person. This is needed because the page has the same address in the next mission.
    */
@@ -38,6 +40,7 @@ export class OpenCall {
     try {
       const stored = JSON.parse(localStorage.getItem(KEY) ?? "null");
       this.#kept = stored?.mission === mission ? stored.call : null;
+      this.#called_ms = this.#kept && stored.called_ms;
       const isLeftOver = isReloaded && stored?.call && !this.#kept && isOnItsWay(stored.call);
       if (isLeftOver) this.#talk.leftOver = [stored.call];
     } catch {
@@ -55,7 +58,9 @@ export class OpenCall {
     if (!kept || isKnown || (last && !last.ending)) this.#keep(last && !last.ending ? last : null);
     else if (this.#talk.isWhole) {
       this.#kept = null;
-      this.#talk.write("mayday", kept.text);
+      // A call that the radio once had may have been answered under its time, so its repetition is a new call.
+      const called_ms = kept.state === "sending" ? this.#called_ms : null;
+      this.#talk.write("mayday", kept.text, called_ms ?? Date.now());
       return this.follow();
     }
     return this.#kept;
@@ -64,7 +69,8 @@ export class OpenCall {
   /** @param {TextLine | null} call */
   #keep(call) {
     this.#kept = call;
-    const stored = JSON.stringify({ mission: this.#mission, call });
+    this.#called_ms = call && (this.#called_ms ?? Date.now());
+    const stored = JSON.stringify({ mission: this.#mission, call, called_ms: this.#called_ms });
     if (!this.#mission || stored === this.#stored) return;
     this.#stored = stored;
     try {

@@ -20,6 +20,13 @@ import { Speaker } from "./speaker.js";
  * @property {(line: TextLine) => string} sender
  */
 
+/**
+ * @typedef {object} Unsent
+ * @property {Sending} sending
+ * @property {number} written_ms by the wall clock, which also runs while a phone sleeps
+ * @property {string} refusal
+ */
+
 /** @type {Tune} */
 const ARRIVED = [
   [1320, 0.09],
@@ -49,7 +56,7 @@ export class Talk {
   leftOver = [];
   /** @type {TextLine[] | null} null: the server has sent no lines yet */
   #told = null;
-  /** @type {Map<string, {sending: Sending, refusal: string}>} the texts that the peer is not known to have, by token */
+  /** @type {Map<string, Unsent>} the texts that the peer is not known to have, by token */
   #unsent = new Map();
   /** @type {string | null} identifies the mission that the texts belong to; null: none is known */
   #mission = null;
@@ -149,7 +156,7 @@ export class Talk {
 
     this.#hasJoined = true;
     if (this.to) this.#feed.speakTo(this.to);
-    for (const [token, { sending, refusal }] of this.#unsent) if (!refusal) this.#offer(token, sending);
+    for (const [token, unsent] of this.#unsent) if (!unsent.refusal) this.#offer(token, unsent);
   }
 
   /** The connection has broken. The next server at this address may belong to another mission. */
@@ -158,15 +165,16 @@ export class Talk {
   }
 
   /** @param {"text" | "mayday"} channel @param {string} text */
-  write(channel, text) {
-    this.send({ kind: "write", channel, text, agent: this.to });
+  write(channel, text, written_ms = Date.now()) {
+    this.send({ kind: "write", channel, text, agent: this.to }, written_ms);
   }
 
   /** Send something now, or as soon as there is a connection. @param {Sending} sending */
-  send(sending) {
+  send(sending, written_ms = Date.now()) {
     const token = crypto.getRandomValues(new Uint32Array(3)).join("-");
-    this.#unsent.set(token, { sending, refusal: "" });
-    if (this.#hasJoined) this.#offer(token, sending);
+    const unsent = { sending, written_ms, refusal: "" };
+    this.#unsent.set(token, unsent);
+    if (this.#hasJoined) this.#offer(token, unsent);
     this.show();
   }
 
@@ -213,11 +221,12 @@ export class Talk {
     );
   }
 
-  /** @param {string} token @param {Sending} sending */
-  async #offer(token, sending) {
-    const { accepted, text, unanswered } = await this.#feed.request({ ...sending, token });
+  /** @param {string} token @param {Unsent} unsent */
+  async #offer(token, { sending, written_ms }) {
+    const age = sending.kind === "write" ? { age_s: Math.max(Date.now() - written_ms, 0) / 1000 } : {};
+    const { accepted, text, unanswered } = await this.#feed.request({ ...sending, ...age, token });
     if (accepted && sending.kind === "acknowledge") this.#unsent.delete(token);
-    if (!accepted && !unanswered) this.#unsent.set(token, { sending, refusal: text });
+    if (!accepted && !unanswered) this.#unsent.set(token, { sending, written_ms, refusal: text });
   }
 
   /** @param {TextLine} line */

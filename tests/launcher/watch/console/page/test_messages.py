@@ -103,6 +103,25 @@ def test_what_waits_for_the_radio_goes_only_into_its_own_mission(page, tmp_path,
         expect(page.locator("#lines .refused span")).to_have_text(lost)
 
 
+@pytest.mark.parametrize("reloads", [False, True])
+def test_a_mayday_that_has_waited_in_the_page_states_its_age(page: Page, tmp_path: Path, reloads: bool) -> None:
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        open_page(page, door.address)
+        tell(page, OwnerFrame(mission="first"), TextsFrame(lines=()))
+        page.evaluate("fail()")
+        page.locator("#mayday").hover()
+        page.mouse.down()
+        page.clock.run_for(2000 + 1500)  # the page hangs up after 4 s of silence
+        page.mouse.up()
+
+        if reloads:
+            page.reload()
+            page.clock.run_for(10)
+        tell(page, OwnerFrame(mission="first"), TextsFrame(lines=()))
+        (call,) = page.evaluate("written")
+        assert call["age_s"] == pytest.approx(1.5, abs=0.25), "the page looks at its call five times a second"
+
+
 def test_the_console_sends_no_text_into_the_next_mission(page: Page, tmp_path: Path) -> None:
     first, *rest = Broken().greeting()
     second = structs.replace(first, mission=first.mission | {"epoch_unix_s": 1234.0})
