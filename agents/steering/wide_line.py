@@ -1,7 +1,8 @@
-"""Moves a robot's route away from the blind corners round which a hidden person may come.
+"""Moves an escort's route away from the blind corners round which its hidden person may come.
 
-Such a person then has farther to walk, so the guard lets the robot pass faster. A *route* is a robot's path as evenly
-spaced points (:mod:`agents.steering.course`). Positions are metres in the map frame.
+The person then has farther to walk, so the guard lets the escort pass faster. Other robots keep the shortest route: one
+that searches would swing out at every door. A *route* is a robot's path as evenly spaced points
+(:mod:`agents.steering.course`). Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -35,13 +36,13 @@ class Berth(NamedTuple):
 
 
 def find_berths(snapshot: Snapshot) -> list[Berth]:
-    """The berths of the corners that may hide a person, by the hazards of the guard's scene."""
+    """The berths of the corners that may hide the escorted person, by the hazards of the guard's scene."""
     if snapshot.clearing is not None:  # the robot has to get out of somebody's way
         return []
 
     berths: list[Berth] = []
     for hazard in snapshot.scene.persons:
-        if not hazard.creep_m_s:
+        if not hazard.creep_m_s or hazard.who != snapshot.task.escorts:
             continue
 
         # Keep only corners of the map. The other points lie on the edge of the region in which the person may be.

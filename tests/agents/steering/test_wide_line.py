@@ -15,10 +15,12 @@ from tests.planning.guard.scenes import hazard_at, scene_of
 CLEAR_M = 0.5
 
 
-def radii_m(hazard, **forecasts):
+def radii_m(hazard, escorts="agent", **forecasts):
     """The berths that a hazard asks for, on a floor with a corner at the origin."""
     floor = SimpleNamespace(corners=np.zeros((1, 3, 2)))
-    snapshot = SimpleNamespace(floor=floor, scene=scene_of(persons=[hazard]), forecasts=forecasts, clearing=None)
+    task = SimpleNamespace(escorts=escorts)
+    scene = scene_of(persons=[hazard])
+    snapshot = SimpleNamespace(floor=floor, task=task, scene=scene, forecasts=forecasts, clearing=None)
     return [berth.radius_m for berth in find_berths(snapshot)]
 
 
@@ -30,6 +32,10 @@ def test_a_corner_at_which_the_person_is_expected_gets_a_wide_berth():
 def test_the_berth_is_narrow_behind_a_person_who_walks_on():
     assert radii_m(hazard_at(0.0, 0.0, creep_m_s=0.3), agent=walking((0.0, -3.0), (0.0, -1.3))) == [0.5]
     assert radii_m(hazard_at(0.0, 0.0, 0.0, top_m_s=0.0, creep_m_s=0.8)) == [0.5]
+
+
+def test_a_robot_that_follows_nobody_keeps_its_route():
+    assert not radii_m(hazard_at(0.0, 0.0, creep_m_s=0.3), escorts=None)
 
 
 def test_the_outline_of_a_set_is_no_corner():
