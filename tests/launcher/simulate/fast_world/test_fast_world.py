@@ -1,15 +1,18 @@
 """The fast world agrees with the whole simulation where it can, tells a policy no secret, and refuses the rest."""
 
 import math
+import re
 
 import numpy as np
 import pytest
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.simulate.fast_world.limits import list_left_out
+from launcher.simulate.evaluation.floors import read_floor
+from launcher.simulate.fast_world.limits import describe_error, list_left_out
 from launcher.simulate.fast_world.mission import FastMission
 from launcher.simulate.training import TeamEnv
 from tests.launcher.simulate.fast_world.scenes import HERE, SEEN, prepare, write_scene
+from tests.places import ROOT
 
 RADIO = 'radio = { model = "path-loss", links = "radio", power_dbm = -14, wall_db = 20 }'
 
@@ -113,6 +116,26 @@ def test_what_the_fast_world_leaves_out_is_listed(tmp_path):
     assert len(list_left_out(prepare(file, "still").floor.scenario)) == 2
     with pytest.warns(UserWarning, match="corner: the fast world leaves out the faults of the ranging radios"):
         TeamEnv(file)
+
+
+@pytest.mark.parametrize(
+    ("scenario", "kind"),
+    [
+        ("benchmark/ring_sight", "small robots by sight"),
+        ("benchmark-hard/zigzag_jackals", "Jackals by sight"),
+        ("benchmark/ring_radio", "Jackals by radio"),
+    ],
+)
+def test_a_team_gets_a_warning_if_the_manual_has_an_error_above_ten_points_for_its_kind(scenario, kind):
+    manual = (ROOT / "docs" / "reference" / "measurements.md").read_text()
+    (error,) = re.findall(rf"For {kind}, the mean error is ([\d.]+) points", manual)
+    warning = describe_error(read_floor(scenario).scenario)
+    assert kind in warning if float(error) > 10.0 else not warning
+
+
+def test_an_environment_warns_of_a_team_for_which_the_fast_world_is_far_off(tmp_path):
+    with pytest.warns(UserWarning, match="by radio, contact in the fast world is off by more than ten points"):
+        TeamEnv(write_scene(tmp_path, RADIO))
 
 
 @pytest.mark.parametrize(("key", "is_ranged"), [("through_walls", False), ("simulated.through_walls", True)])
