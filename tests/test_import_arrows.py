@@ -36,7 +36,7 @@ MAY_USE = {
     " planning/radio",
     "planning/lookouts": "planning planning/environment planning/paths planning/placements",
     "planning/readiness": "planning planning/environment planning/links planning/paths planning/placements",
-    "planning/training": "planning planning/environment planning/links planning/paths",
+    "planning/training": "planning planning/environment planning/guard planning/links planning/paths",
     "planning/guard": "planning",  # and of that only what GUARD_MAY_USE lists
     "planning/local_grid": "planning planning/environment",
     "planning/steering": "planning planning/guard planning/links",
@@ -137,7 +137,7 @@ MAY_USE = {
     "launcher/run/uwb": "agents agents/uwb protocol",
     "launcher/simulate/evaluation": "agents agents/estimators agents/peer agents/policies agents/sensing"
     " agents/simulated agents/situation estimation/measurements planning/* protocol/messages",
-    "launcher/simulate/fast_world": "agents agents/policies agents/simulated agents/tracking planning/*"
+    "launcher/simulate/fast_world": "agents agents/policies agents/scene agents/simulated agents/tracking planning/*"
     " protocol/messages",
     "launcher/simulate/training": "agents agents/policies planning/training",
     "launcher/simulate/gazebo": "agents agents/hardware agents/simulated planning planning/environment"

@@ -195,7 +195,7 @@ def _drive(
 def _queue(speed_m_s: float, row: int, course_rad: float, limits: Floats, positions: Floats) -> float:
     """Lower the speed of the robot in ``row`` for the teammates ahead of it."""
     own = limits[row]
-    crawl_m_s = min(speed_m_s, own[CRAWL])
+    crawl_m_s: float = min(speed_m_s, own[CRAWL])
     for mate in range(len(positions)):
         if mate == row:
             continue
@@ -236,9 +236,13 @@ def _approach_corner(
     ahead_m = math.hypot(bend_x - x, bend_y - y) + max(located_m - own[PERSON_TOP] * hidden_s, 0.0)
 
     if own[WAIT] <= hidden_s < math.inf:
-        return max(_permit(speed_m_s, own, ahead_m, 0.0, own[TOUCH], 0.0, 0.0), min(speed_m_s, own[CREEP]))
-    permitted_m_s = _permit(speed_m_s, own, ahead_m, 0.0, own[TOUCH], -own[PERSON_TOP], own[PERSON_TOP])
-    return max(permitted_m_s, min(speed_m_s, own[CRAWL]))
+        least_m_s: float = own[CREEP]
+        coming_m_s = 0.0
+    else:
+        least_m_s = own[CRAWL]
+        coming_m_s = own[PERSON_TOP]
+    permitted_m_s = _permit(speed_m_s, own, ahead_m, 0.0, own[TOUCH], -coming_m_s, coming_m_s)
+    return max(permitted_m_s, min(speed_m_s, least_m_s))
 
 
 @borrowing
