@@ -83,6 +83,7 @@ def test_a_page_sees_the_mission_and_the_team_obeys_it() -> None:
 
             answer = await ask(page, 7, order={"what": "go", "robot": "robot1", "place": [5.0, 3.0]})
             assert answer.pop("who").startswith("Confirmed by base") and answer.pop("doubt") is None
+            assert answer.pop("order"), "the page finds the order's later confirmations by its id"
             assert answer == {"kind": "answer", "id": 7, "accepted": True, "text": "robot1 goes to 5.0, 3.0"}
             answer = await ask(page, 8, order={"what": "go", "robot": "robot1", "place": [50.0, 3.0]})
             assert not answer["accepted"]
