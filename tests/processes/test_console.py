@@ -110,7 +110,7 @@ def test_an_operator_elsewhere_sees_the_map_that_was_said_before_and_is_answered
         look_until(lambda: any(isinstance(frame, MessagesFrame) for frame in seen))
         team.ask(Ask(id=3, order=Instruction(what="hold")), answers.append)
         look_until(lambda: answers)
-        assert answers == [AnswerFrame(id=3, accepted=False, text="not today")]
+        assert answers == [AnswerFrame(id=3, accepted=False, text="not today", order=answers[0].order)]
         check_greeting(team)
     finally:
         team.close()
