@@ -418,8 +418,11 @@ class RangedHazards(HazardFinder):
         if not case.has_scans:
             return likely, creeping, at_corner
 
+        # Right at a corner no warning comes in time, so the robot crawls there while some particles are within reach.
         # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
-        return likely, self._standing(corners, nearest_m, self._creep_m_s)
+        rows = likely_m < case.reach_m
+        at_corner = self._standing(corners[rows], nearest_m[rows], coming.creep_m_s)
+        return likely, at_corner, self._standing(corners[~rows], nearest_m[~rows], self._creep_m_s)
 
     def _sample_track(self, case: _Case) -> TrackSample | None:
         stairs = None if case.near.is_level(EXPECTED_M) else case.near.unfolding

@@ -130,3 +130,8 @@ def test_a_robot_crawls_from_afar_at_a_corner_behind_which_the_person_may_lie(po
 def test_the_wait_begins_at_the_last_scan_of_the_person_if_that_is_later_than_the_last_range():
     assert is_within(fastest_m_s([(5.0, 6.0)], 3.0), FAST)
     assert is_within(fastest_m_s([(5.0, 6.0)], 3.0, scanned_s=0.9), CRAWL)
+
+
+def test_right_at_the_corner_a_robot_crawls_until_nearly_all_of_the_track_is_beyond_its_reach():
+    assert is_within(fastest_m_s([(5.0, 2.5), *[(5.0, 9.0)] * 3], 5.0, position=(3.7, 0.7)), CRAWL)
+    assert is_within(fastest_m_s([(5.0, 9.0)], 5.0, position=(3.7, 0.7)), CREEP)
