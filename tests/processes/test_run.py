@@ -270,10 +270,11 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
         assert page.ask(fault={"action": "heal"}) == (True, "0 link faults ended")
 
     # The leader, mostly the base station, is killed for good from another terminal; another one leads; it is replaced.
-    killed = run.sightline(*KILL)
+    killed = run.sightline(*KILL[: KILL.index("--for")])
     leader = killed.stdout.partition(" ")[0]
     assert leader in ("base", "robot1", "robot2"), killed.stderr
-    assert (killed.returncode, killed.stdout) == (0, f"{leader} is killed.\n")
+    stays_down = "It stays down until you restart it: `sightline fault start NAME`."
+    assert (killed.returncode, killed.stdout) == (0, f"{leader} is killed.\n{stays_down}\n")
     run.says(f"{leader} is killed")
     since = run.output.index(f"{leader} is killed")
     wait_for(lambda: re.search(rf"(base|robot1|robot2)(?<!{leader}) leads", run.output[since:]), "another to lead")
