@@ -127,7 +127,7 @@ def test_each_kind_of_split_parts_the_base_station_from_the_far_robot(run: Run) 
         assert "robot2" in processes_of(run.folder)
         assert fault("heal") == "1 link fault ended."
     wait_until_ends_are(joined=True)
-    assert fault("kill", "relay") == "robot2 (the relay) is killed."
+    assert fault("kill", "relay").startswith("robot2 (the relay) is killed. It stays down until you restart it")
     wait_until_ends_are(joined=False)
     assert "robot2" not in processes_of(run.folder)
 
