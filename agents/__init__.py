@@ -1,3 +1,1 @@
 """The peers of a mission (base station, robots, person): their logic, and the code that runs this logic."""
-
-import maps.former_names

@@ -13,7 +13,6 @@ from typing import Literal, TypeAlias
 
 import msgspec
 
-from maps.former_names import add_former_classes
 from planning.space import Location
 from protocol.messages import (
     AlarmReport,
@@ -510,6 +509,3 @@ def in_words(deployment: DeploymentOrder) -> str:
     from agents.wording import describe_cost  # readers of a journal need not load the map's libraries
 
     return describe_cost(deployment)
-
-
-add_former_classes(__name__)

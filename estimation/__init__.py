@@ -9,6 +9,4 @@ floating point. :class:`TightSet` is a nearly exact set. The control laws say wh
 
 import lazy_loader
 
-import maps.former_names
-
 __getattr__, __dir__, __all__ = lazy_loader.attach_stub(__name__, __file__)

@@ -1,3 +1,1 @@
 """The launcher starts, simulates and reviews missions; its command line is ``sightline``."""
-
-import maps.former_names

@@ -1,9 +1,7 @@
 """The floor plans that come with Sightline: one polygon file for each, in metres, with its source and licence.
 
-This package also holds two things that the other packages need. They are here because the top-level packages are fixed,
-and this is the only one that imports no other. :mod:`maps.compilation` compiles and caches the numerical kernels of
-both ``planning`` and ``estimation``, which must not import each other. :mod:`maps.former_names` is an import hook that
-keeps the former names of modules working, and every package installs it when it is imported.
+This package also holds :mod:`maps.compilation`, which compiles and caches the numerical kernels of both ``planning``
+and ``estimation``. Those two must not import each other, and this is the only package that imports no other.
 """
 
 from __future__ import annotations

@@ -7,7 +7,6 @@ from typing import Any
 
 import lazy_loader
 
-import maps.former_names
 from planning import map_storage
 
 __getattr__, __dir__, __all__ = lazy_loader.attach_stub(__name__, __file__)

@@ -1,3 +1,1 @@
 """The messages that peers exchange, the buses that carry these messages, and protocols such as the leader election."""
-
-import maps.former_names

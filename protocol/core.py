@@ -12,7 +12,6 @@ from typing import Literal
 
 import msgspec
 
-from maps.former_names import add_former_classes
 from protocol.messages import AnyBody
 
 
@@ -65,6 +64,3 @@ class Note(msgspec.Struct, frozen=True):
 
     level: Literal["info", "warning", "error"]
     text: str
-
-
-add_former_classes(__name__)

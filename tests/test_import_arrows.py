@@ -18,7 +18,7 @@ from tests.places import ROOT
 PACKAGES = ("maps", "planning", "estimation", "protocol", "agents", "launcher")
 
 MAY_USE = {
-    # Below all others: floor plans, former names of modules, and how kernels are compiled.
+    # Below all others: floor plans, and how kernels are compiled.
     "maps": "",
     "maps/compilation": "",
     # Functions of arrays. Beside its folders, planning has what all above it share: arrays, kernel, motion_plan.
@@ -159,7 +159,6 @@ WINGS = ("describe", "plan", "review", "run", "simulate", "watch", "editor", "co
 """The folders of launcher. Each may use those before it. Beside them stand the entries and what all of them share."""
 
 EXCEPT = {
-    "agents/former_classes.py": "offers classes of several rooms under their former names",
     "planning/__init__.py": "stands above its folders: it offers their names, and registers the map formats",
     "planning/warm_up.py": "runs kernels of every room",
     "estimation/warm_up.py": "runs kernels of every room",

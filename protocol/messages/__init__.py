@@ -4,7 +4,6 @@ Start with :mod:`protocol.messages.envelope`, which defines what all messages sh
 bodies of one subject. This package exports what programs may rely on.
 """
 
-from maps.former_names import add_former_classes
 from protocol.messages.acting import MOST_PART_AREAS, ActingGrants, ActingTasks
 from protocol.messages.batteries import BatteryReport, Duty, ReliefReport, RobotDuty
 from protocol.messages.bodies import (
@@ -397,5 +396,3 @@ __all__ = [
     "kind_of",
     "subject_of",
 ]
-
-add_former_classes(__name__)

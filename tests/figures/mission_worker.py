@@ -15,11 +15,11 @@ from pathlib import Path
 import msgspec
 
 import launcher
+from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.describe.scenario_file.preparation import prepare
 from launcher.kernels import load, parts_for, warm_up
-from launcher.review.report import measure
-from launcher.scenario_file.fault_timetable import Timetable
-from launcher.scenario_file.preparation import prepare
-from launcher.simulation import simulate
+from launcher.review.judging.report import measure
+from launcher.simulate.virtual_team import simulate
 
 WARM_UP_SEED = 999_999
 WARM_UP_S = 5.0

@@ -1,4 +1,4 @@
-"""The commits whose promises are kept. Each has a folder with files that its own code has written."""
+"""The commits whose stored data must stay readable. Each has a folder with files that its own code has written."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ WITH_RUNS = ("8d885418", "342f85a7", "afe5d3ba", "2c477553", "e0890404", "e85025
 """The commits whose folders hold a live run in ``run``."""
 
 SAMPLES_0_10 = Path(__file__).with_name("a9964226")
-"""What version 0.10 stored. This folder has no listing."""
+"""What version 0.10 stored."""
 
 RUNS = {commit: FOLDERS[commit] / "run" for commit in WITH_RUNS} | {
     "e8502518-rover": FOLDERS["e8502518"] / "rover_run",

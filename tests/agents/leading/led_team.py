@@ -7,8 +7,7 @@ from typing import Any
 
 from msgspec import structs
 
-from agents.former_classes import BaseStation, Leadership
-from agents.leading.leadership import PLANNING, PREPARING
+from agents.leading.leadership import PLANNING, PREPARING, Leadership
 from agents.leading.planner.result import Option, PlannedMotion, PlanResult
 from agents.leading.request_maker import RequestMaker
 from agents.mind import Mind
@@ -16,12 +15,15 @@ from agents.mission import Mission, brief
 from agents.policies.request import PlanRequest
 from agents.records import Connectivity, Decision
 from agents.role import Compute, Effect, Heard, JobDone
+from agents.team.base_station import BaseStation
 from agents.team.latest_reports import LatestReports
 from agents.team.link_watch import LinkWatch
+from agents.thesis.stages.leader_term import LeaderTerm
 from agents.tracking.attendance import Attendance
 from agents.tracking.crew_tracker import CrewTracker
 from agents.tracking.tracker import AnnouncedTracker
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.world.world import World
 from protocol.keys import Address
 from protocol.messages import (
@@ -159,22 +161,26 @@ class Team(Life):
         self.allegiance, self.orders = sworn("base")
         self.allegiance.term = Term(epoch=1, leader="base", incarnation=0)
         collection = LatestReports(self.allegiance, "agent")
-        body = BaseStation(mission, corner, self.orders, collection, 0.0)
         told = brief(mission)
+        links = LinkModel.of(corner)
+        body = BaseStation(
+            told.team, told.rates, told.radio, lambda: links, lambda: (0, 0), self.orders, collection, 0.0
+        )
         world = World(corner, START)
         trackers = {"agent": AnnouncedTracker("agent", collection, mission.redundancy)}
         crew = CrewTracker(told.team.persons, trackers, Attendance(told.team.persons, {}, {}, tuple))
         leadership = Leadership(
-            mission,
+            told,
             self.allegiance,
             self.tree,
             self.orders,
             collection,
             RequestMaker(told.team, told.radio, lambda: world, crew, LinkWatch((), collection.neighbours)),
-            self.oracle,
+            lambda: self.oracle,
             None,
             None,
             0.0,
+            motion=LeaderTerm,
         )
         super().__init__(Mind([self.orders, collection, body, leadership]), START)
         self.goal: Point | None = None

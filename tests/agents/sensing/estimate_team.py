@@ -10,13 +10,15 @@ from types import SimpleNamespace
 from msgspec import structs
 
 from agents.driver import DiscDriver
-from agents.former_classes import Ranger, SharedEstimate
 from agents.mind import Mind
-from agents.mission import Mission, OnDemand, RangingModel, RosterEntry
+from agents.mission import Mission, OnDemand, RangingModel, RosterEntry, brief
 from agents.records import AnyRecord, Estimate
 from agents.rhythm import Rhythm
 from agents.role import Drive, Effect, Event, Role, Woken
+from agents.sensing.radio_checks import RadioChecks
 from agents.sensing.range_batches import BREATH_S
+from agents.sensing.ranging import Ranger
+from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.simulated.transponder import Transponder
 from launcher.describe.scenario_file.fault_timetable import Fault, Timetable
@@ -51,6 +53,18 @@ class Stroll:
             yield Drive((self._speed_m_s * math.cos(angle), self._speed_m_s * math.sin(angle)), 0.6)
 
 
+def make_estimate(mission: Mission, name: str, incarnation: int, sight: AgentSight) -> SharedEstimate:
+    """A peer's estimate of the mission's first person, on a map that does not change."""
+    team = brief(mission).team
+    return SharedEstimate(team, team.first_person, mission.ranging, name, incarnation, lambda: sight, seed=mission.seed)
+
+
+def make_ranger(mission: Mission, name: str, estimate: SharedEstimate, checks: RadioChecks | None = None) -> Ranger:
+    """The part of a peer that ranges the mission's first person."""
+    team = brief(mission).team
+    return Ranger(team.traits_of(name), team.first_person, mission.ranging, name, estimate, checks)
+
+
 class LightCasting:
     """Casts peers that only range and stroll."""
 
@@ -79,10 +93,10 @@ class LightCasting:
         if name == "agent":
             body = DiscDriver(entry.start, mission.agent_speed_m_s, self.sight.room)
             return Mind([Stroll(seed, mission.agent_speed_m_s, now_s), Transponder(mission, CORNER)]), body
-        estimate = SharedEstimate(mission, name, incarnation, self.sight)
+        estimate = make_estimate(mission, name, incarnation, self.sight)
         body = DiscDriver(entry.start, mission.robot_speed_m_s, self.sight.room)
         stroll = Stroll(seed, mission.robot_speed_m_s * (name != "base"), now_s)
-        return Mind([stroll, estimate, Ranger(mission, name, estimate)]), body
+        return Mind([stroll, estimate, make_ranger(mission, name, estimate)]), body
 
 
 def make_mission(seed: int, **ranging: float) -> Mission:

@@ -3,14 +3,13 @@
 import pytest
 from msgspec import structs
 
-from agents.former_classes import SharedEstimate
 from agents.hardware.path_follower import Leg
 from agents.mission import brief
 from agents.sensing.sighted_set import AgentSight
 from agents.thesis.stages.right_of_way import RightOfWay
 from estimation.measurements.learned_bounds import LATE_M
 from planning.environment import Environment
-from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
+from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_estimate, make_mission, settle
 from tests.agents.thesis.stages.floors import floor_of
 from tests.missions import hazard_finder, steered_body
 
@@ -19,7 +18,7 @@ from tests.missions import hazard_finder, steered_body
 def test_the_gap_has_the_radios_bound_but_no_pose_error(needs_sight, least_m):
     mission = make_mission(0, needs_sight=needs_sight)
     sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M), 0.15, mission.ranging)
-    estimate = SharedEstimate(mission, "base", 0, sight)
+    estimate = make_estimate(mission, "base", 0, sight)
     assert estimate.gaps(0.0) == ()
     for step, range_m in enumerate([2.0, 2.0, 2.0, 5.0]):
         estimate.measured((9.0, 1.0), range_m, 0.1 + 0.15, 0.25 * step, 0.125)
@@ -37,7 +36,7 @@ def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(
     mission = structs.replace(mission, pose_error_m=0.15, robot_speed_m_s=1.4, agent_speed_m_s=1.0)
     sight = AgentSight(hall, hall.inflated(AGENT_RADIUS_M), 0.15, mission.ranging, 1.0)
     for start_m in (5.0, 5.15, 5.3, 5.45):
-        estimate = SharedEstimate(mission, "base", 0, sight)
+        estimate = make_estimate(mission, "base", 0, sight)
         x = 2.0
         agent_x = start_m
         speed_m_s = 0.0

@@ -11,7 +11,6 @@ import numpy as np
 import pytest
 
 from agents.driver import Ranged
-from agents.former_classes import Ranger, SharedEstimate
 from agents.mission import RangingModel, brief
 from agents.role import Heard, Publish, Woken
 from agents.sensing.radio_checks import RadioChecks
@@ -28,7 +27,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from protocol.keys import Address
 from protocol.messages import Envelope, KnownRadios, Point, RangeRequest, Ranges, SharedError, State
-from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_mission
+from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_estimate, make_mission, make_ranger
 from tests.further import FURTHER
 
 SCENARIO = """
@@ -139,8 +138,8 @@ def test_robots_that_pass_the_mirror_image_of_the_agent_learn_no_bias_of_an_hone
 
 def test_a_body_with_a_radio_of_its_own_is_judged_by_that_one() -> None:
     mission = make_mission(1)
-    estimate = SharedEstimate(mission, "robot1", 0, LightCasting(mission).sight)
-    part = Ranger(mission, "robot1", estimate, checks_on(mission, CORNER, state_of))
+    estimate = make_estimate(mission, "robot1", 0, LightCasting(mission).sight)
+    part = make_ranger(mission, "robot1", estimate, checks_on(mission, CORNER, state_of))
     list(part.handle(Woken((8.0, 1.0)), 1.0))
     assert not list(part.handle(Ranged((8.0, 1.0), 7.3, 0.2, "base"), 1.1))
     (shared,) = part.handle(Ranged((8.0, 1.0), 5.0, 0.2), 1.2)

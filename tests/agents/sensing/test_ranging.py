@@ -11,19 +11,19 @@ from hypothesis import strategies as st
 from msgspec import structs
 
 from agents.driver import DiscDriver, Ranged
-from agents.former_classes import Ranger, SharedEstimate
 from agents.mind import Mind
 from agents.mission import SimulatedFaults, brief
 from agents.peer.shell import PeerShell
 from agents.role import Effect, Heard, Publish, Woken
-from agents.sensing.ranging import LATE_S, MOST_OPEN
+from agents.sensing.ranging import LATE_S, MOST_OPEN, Ranger
+from agents.sensing.shared_estimate import SharedEstimate
 from agents.simulated.ground_truth import SLOW_S, GroundTruth
 from agents.simulated.stage import Stage
 from agents.simulated.transponder import Transponder
 from planning.world.world import World
 from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Point, RangeReply, RangeRequest, Ranges, decode, kind_of
-from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_mission
+from tests.agents.sensing.estimate_team import CORNER, LightCasting, make_estimate, make_mission, make_ranger
 
 MISSION = make_mission(1)
 SPEED_M_S = MISSION.agent_speed_m_s
@@ -39,8 +39,8 @@ def said(effects: list[Effect]) -> list[AnyBody]:
 
 
 def asker(name: str = "robot1") -> tuple[Ranger, SharedEstimate]:
-    estimate = SharedEstimate(MISSION, name, 0, LightCasting(MISSION).sight)
-    return Ranger(MISSION, name, estimate), estimate
+    estimate = make_estimate(MISSION, name, 0, LightCasting(MISSION).sight)
+    return make_ranger(MISSION, name, estimate), estimate
 
 
 def ask(part: Ranger, now_s: float, position: Point = (2.0, 4.0)) -> RangeRequest:
@@ -255,8 +255,8 @@ def test_nobody_asks_a_person_without_a_program_nor_from_an_unknown_place() -> N
     assert part.next_s > 1.0
     ask(part, part.next_s)
     mission = structs.replace(MISSION, agent_simulated=False)
-    estimate = SharedEstimate(mission, "robot1", 0, LightCasting(mission).sight)
-    part = Ranger(mission, "robot1", estimate)
+    estimate = make_estimate(mission, "robot1", 0, LightCasting(mission).sight)
+    part = make_ranger(mission, "robot1", estimate)
     assert part.next_s == math.inf
     assert not list(part.handle(Woken((2.0, 4.0)), 1.0))
     assert estimate.sees(1.0) is None  # it may have no radio

@@ -5,12 +5,11 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
-from agents.former_classes import SharedEstimate
 from agents.mission import brief
 from agents.role import Heard, Publish, Woken
 from agents.sensing import shared_estimate
 from agents.sensing.range_message import MOST_RANGES, MOST_SOURCES
-from agents.sensing.shared_estimate import REPEATED
+from agents.sensing.shared_estimate import REPEATED, SharedEstimate
 from launcher.describe.scenario_file.fault_timetable import (
     Clock,
     Cut,
@@ -37,7 +36,14 @@ from protocol.messages import (
     encode,
     kind_of,
 )
-from tests.agents.sensing.estimate_team import VOTERS, EstimateTeam, LightCasting, make_mission, settle
+from tests.agents.sensing.estimate_team import (
+    VOTERS,
+    EstimateTeam,
+    LightCasting,
+    make_estimate,
+    make_mission,
+    settle,
+)
 
 HORIZON_S = 8.0
 """Peers wait this long for ranges here, lest the tests take long."""
@@ -171,7 +177,7 @@ def test_peers_record_what_they_know_at_the_same_moments() -> None:
 
 def fresh(name: str = "base") -> SharedEstimate:
     mission = make_mission(1)
-    return SharedEstimate(mission, name, 0, LightCasting(mission).sight)
+    return make_estimate(mission, name, 0, LightCasting(mission).sight)
 
 
 @pytest.mark.parametrize(
@@ -307,7 +313,7 @@ def test_a_range_is_sent_once_only_while_links_repeat_it_and_the_team_is_calm(is
     mission = make_mission(1)
     team = brief(mission).team
     sight = LightCasting(mission).sight
-    estimate = shared_estimate.SharedEstimate(
+    estimate = SharedEstimate(
         team,
         team.first_person,
         mission.ranging,

@@ -9,13 +9,13 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.former_classes import SharedEstimate
 from agents.mission import brief
+from agents.sensing.shared_estimate import SharedEstimate
 from agents.sensing.sighted_set import AgentSight
 from agents.sensing.silent_radio import FAILED_S, SilentRadio
 from planning.environment.visible_region import visible_region
 from protocol.messages import Point
-from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_mission, settle
+from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, CORNER, make_estimate, make_mission, settle
 from tests.small_building import HOUSE
 from tests.tower import GROUND, LOWER_FLIGHT, at, tower
 
@@ -31,7 +31,7 @@ def ranged_at(
     """
     mission = structs.replace(make_mission(0, **ranging), agent_simulated=simulated)
     sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M), ranging=mission.ranging)
-    estimate = SharedEstimate(mission, "base", 0, sight)
+    estimate = make_estimate(mission, "base", 0, sight)
     for step in range(13):
         list(estimate.measured(BASE, math.dist(BASE, agent), 0.1, 0.25 * step))
         settle(estimate, 0.25 * step)

@@ -7,15 +7,16 @@ from typing import Any
 import pytest
 from msgspec import structs
 
-from agents.former_classes import TeamTree
 from agents.leading.orders import first_order
-from agents.mission import Mission
+from agents.mission import Mission, brief
 from agents.records import LogLine, TopologyChange
 from agents.role import Compute, Heard, JobDone, Publish, Record, Woken
 from agents.team.latest_reports import LatestReports
 from agents.team.standing_orders import StandingOrders
-from agents.team.topology import FORESEEING, JUDGING
+from agents.team.surroundings import Surroundings
+from agents.team.topology import FORESEEING, JUDGING, TeamTree
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from protocol.election.membership import Presence
 from protocol.keys import Address
 from protocol.messages import (
@@ -92,23 +93,22 @@ class Team:
         self.allegiances = {name: PerKind(name) for name in ("base", "robot1")}
         self.orders = {name: StandingOrders(known) for name, known in self.allegiances.items()}
         self.others = {name: LatestReports(known, "agent") for name, known in self.allegiances.items()}
-        self.parts = {
-            name: TeamTree(
-                mission,
-                CORNER,
-                self.allegiances[name],
-                self.orders[name],
-                self.others[name],
-                self.body if name == "robot1" else None,
-            )
-            for name in self.allegiances
-        }
+        self.parts = {name: self._make_tree(mission, name) for name in self.allegiances}
         self.allegiances["base"].term = Term(epoch=EPOCH, leader="base", incarnation=0)
         intent = Intent(position=agent, velocity=(0.0, 0.0), mode="waiting")
         for name in self.parts:
             self.others[name].handle(heard("agent", intent), 0.0)
         self.others["base"].handle(heard("robot1", self.body.state), 0.0)
         self.pass_time(0.0, 0.1)
+
+    def _make_tree(self, mission: Mission, name: str) -> TeamTree:
+        told = brief(mission)
+        links = LinkModel.of(CORNER)
+        orders = self.orders[name]
+        others = self.others[name]
+        body = self.body if name == "robot1" else None
+        around = Surroundings(told.team, told.radio, lambda: links, name, orders, others, body, {}, steers=False)
+        return TeamTree(told.team, self.allegiances[name], orders, others, around)
 
     @property
     def leader(self) -> TeamTree:

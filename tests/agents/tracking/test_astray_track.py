@@ -8,13 +8,12 @@ import pytest
 import shapely
 from msgspec import structs
 
-from agents.former_classes import SharedEstimate
 from agents.mission import brief
 from agents.sensing.sighted_set import AgentSight
 from agents.tracking.observations import Observations
 from agents.tracking.track import PARTICLES, ParticleTrack
 from planning.environment import Environment
-from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, make_mission, settle
+from tests.agents.sensing.estimate_team import AGENT_RADIUS_M, make_estimate, make_mission, settle
 from tests.agents.tracking.stepped_walk import filter_on
 
 FLOOR = Environment(
@@ -31,7 +30,7 @@ def last_ranged_at(position, in_door_s, ranged_s):
     """The estimate of a base station that ranges the person in the door, and then once at a position."""
     mission = structs.replace(make_mission(0, needs_sight=True), agent_speed_m_s=1.5)
     sight = AgentSight(FLOOR, FLOOR.inflated(AGENT_RADIUS_M), 0.0, mission.ranging, 1.5)
-    estimate = SharedEstimate(mission, "base", 0, sight)
+    estimate = make_estimate(mission, "base", 0, sight)
 
     for anchor, person, time_s in [
         ((7.0, 6.0), IN_THE_DOOR, in_door_s),
