@@ -12,6 +12,7 @@ from pathlib import Path
 
 import numpy as np
 from numpy.typing import ArrayLike
+from scipy.stats import linregress
 
 RUNS = 3
 """A measured time is the minimum over at least this many runs. The first run does not count."""
@@ -31,9 +32,6 @@ class Fit:
     error: float
     """Standard error of the slope; nan for fewer than three points."""
     factor: float
-    share: float
-    """R²: share of the variance of log y that the line explains."""
-    points: int
 
 
 def fit_power(x: ArrayLike, y: ArrayLike) -> Fit:
@@ -43,8 +41,8 @@ def fit_power(x: ArrayLike, y: ArrayLike) -> Fit:
         x: (n,) positive, at least two different.
         y: (n,) positive.
     """
-    slope, error, intercept, share, points = _fit_line(np.log(x), np.log(y))
-    return Fit(slope, error, math.exp(intercept), share, points)
+    slope, error, intercept = _fit_line(np.log(x), np.log(y))
+    return Fit(slope, error, math.exp(intercept))
 
 
 def fit_exponential(x: ArrayLike, y: ArrayLike) -> Fit:
@@ -54,21 +52,15 @@ def fit_exponential(x: ArrayLike, y: ArrayLike) -> Fit:
         x: (n,), at least two different.
         y: (n,) positive.
     """
-    slope, error, intercept, share, points = _fit_line(np.asarray(x, dtype=float), np.log(y))
-    return Fit(math.exp(slope), error * math.exp(slope), math.exp(intercept), share, points)
+    slope, error, intercept = _fit_line(x, np.log(y))
+    return Fit(math.exp(slope), error * math.exp(slope), math.exp(intercept))
 
 
-def _fit_line(x: np.ndarray, y: np.ndarray) -> tuple[float, float, float, float, int]:
-    """Fit a line by least squares. Return its slope, the slope's standard error, the intercept, R² and n."""
-    n = len(x)
-    centred = x - x.mean()
-    spread = float(centred @ centred)
-    slope = float(centred @ y) / spread
-    intercept = float(y.mean() - slope * x.mean())
-    residuals = y - intercept - slope * x
-    total = float((y - y.mean()) @ (y - y.mean()))
-    error = math.sqrt(float(residuals @ residuals) / (n - 2) / spread) if n > 2 else math.nan
-    return slope, error, intercept, 1.0 - float(residuals @ residuals) / total if total else 1.0, n
+def _fit_line(x: ArrayLike, y: ArrayLike) -> tuple[float, float, float]:
+    """Fit a line by least squares. Return its slope, the slope's standard error, and the intercept."""
+    line = linregress(np.asarray(x), np.asarray(y))
+    error = float(line.stderr) if np.size(x) > 2 else math.nan  # scipy gives 0 for two points
+    return float(line.slope), error, float(line.intercept)
 
 
 def shortest_time(work: Callable[[], object]) -> float:

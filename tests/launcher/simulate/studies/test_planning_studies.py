@@ -81,10 +81,11 @@ def test_counts_are_those_of_table_1():
 def test_fits_recover_laws():
     x = np.array([20.0, 70, 300, 900])
     fit = fit_power(x, 3e-6 * x**2.5)
-    assert (fit.slope, fit.factor, fit.share) == pytest.approx((2.5, 3e-6, 1.0))
+    assert (fit.slope, fit.factor) == pytest.approx((2.5, 3e-6))
     assert fit.error == pytest.approx(0.0, abs=1e-9)
     fit = fit_exponential([3, 4, 5, 8], 2e-3 * 3.0 ** np.array([3, 4, 5, 8]))
-    assert (fit.slope, fit.factor, fit.points) == pytest.approx((3.0, 2e-3, 4))
+    assert (fit.slope, fit.factor) == pytest.approx((3.0, 2e-3))
+    assert np.isnan(fit_power([1, 2], [3, 5]).error), "two points tell nothing of the scatter"
     rng = np.random.default_rng(1)
     x = np.geomspace(10, 1000, 40)
     y = x**2 * np.exp(rng.normal(0, 0.3, 40))
