@@ -32,6 +32,7 @@ from planning.links.radio_links import RadioLinks
 from planning.radio.coverage import LIVE_SHARE
 from planning.radio.learning import Reading, expected_loss_db, learn
 from planning.radio.radio_map import RadioMap
+from planning.trees.relays import count_links
 from protocol.messages import CoverageReport, LinkReport, Point
 
 LEARNING: Final = "learning the radio"
@@ -173,13 +174,14 @@ class RadioSurvey:
 
     def _find_reached(self, relays: Mapping[str, Point], now_s: float) -> list[Point]:
         """The positions of those relays that measured links join to the base station."""
-        reached = [self._team.base]
-        for peer in reached:
-            for other in [name for name in relays if name not in reached]:
-                link = self._measured.between(peer, other, now_s)
-                if link is not None and (link.delivery or 0.0) >= LIVE_SHARE:
-                    reached.append(other)
-        return [relays[name] for name in reached[1:]]
+        names = [self._team.base, *(name for name in relays if name != self._team.base)]
+        linked = np.array([[self._is_live(peer, other, now_s) for other in names] for peer in names])
+        hops = count_links(linked, np.arange(len(names)) == 0)
+        return [relays[name] for name, count in zip(names, hops, strict=True) if count > 0]
+
+    def _is_live(self, peer: str, other: str, now_s: float) -> bool:
+        link = self._measured.between(peer, other, now_s)
+        return link is not None and (link.delivery or 0.0) >= LIVE_SHARE
 
     def _finish(self, done: JobDone, now_s: float) -> Iterator[Effect]:
         """Adopt and publish the result of the learning job, unless it has failed or is out of date."""

@@ -29,6 +29,7 @@ from planning.arrays import Bools, Floats, Ints
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.placements.placement_graph import PlacementGraph
+from planning.trees.relays import count_links
 from protocol.messages import Point
 
 
@@ -139,10 +140,10 @@ class SearchParty:
 
     def _count_relays(self, is_linked: Bools, most: int) -> Ints:
         """How many relays (N,) join each placement to those that are linked, up to ``most``."""
-        relays = np.where(is_linked, 0, most)
-        for count in range(1, most if not is_linked.all() else 0):
-            relays[self._joins[relays == count - 1].any(axis=0) & (relays == most)] = count
-        return relays
+        if is_linked.all():  # spares the table of links
+            return np.zeros(len(is_linked), dtype=np.int64)
+        relays = count_links(self._joins, is_linked)
+        return np.where(relays < 0, most, np.minimum(relays, most))
 
     def _form_party(
         self, gains: Floats, relays: Ints, is_free: Bools, discounts: Mapping[str, Floats]
