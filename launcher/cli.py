@@ -19,6 +19,7 @@ from launcher.commands import (
     device,
     doctor,
     evaluate,
+    examples,
     gazebo,
     hosts,
     keys,
@@ -60,6 +61,7 @@ _COMPARE = "Compare methods"
 app.command(rich_help_panel=_TRY)(live.demo)
 app.command(rich_help_panel=_TRY)(simulate.simulate)
 app.command(rich_help_panel=_TRY)(gazebo.gazebo)
+app.command(rich_help_panel=_TRY)(examples.examples)
 
 app.command(rich_help_panel=_PLAN)(new.new)
 app.command(rich_help_panel=_PLAN, name="map")(describe_map.show)

@@ -108,7 +108,7 @@ def machines_of(cluster: str | None) -> AbstractContextManager[Machines]:
     except ModuleNotFoundError as problem:
         if problem.name not in ("dask", "distributed"):
             raise
-        raise ScenarioFault("--cluster needs Dask: in Sightline's folder, call pip install '.[cluster]'") from None
+        raise ScenarioFault("--cluster needs Dask: pip install 'distributed>=2025.1'") from None
     return connect(cluster, lambda text: tell(text, err))
 
 

@@ -64,6 +64,20 @@ def test_version() -> None:
     assert result.stdout.startswith("sightline 0.")
 
 
+def test_examples_adds_what_a_folder_lacks_and_keeps_what_the_user_changed(tmp_path: Path) -> None:
+    folder = tmp_path / "my" / "examples"
+    assert "kept" not in sightline("examples", str(folder)).stdout
+    (folder / "escort.py").write_text("# mine\n")
+    (folder / "training_floors" / "office.toml").unlink()
+
+    result = sightline("examples", str(folder))
+
+    assert result.exit_code == 0
+    assert re.findall(r"(.*) differs", result.stdout) == [str(folder / "escort.py")]
+    assert (folder / "escort.py").read_text() == "# mine\n"
+    assert 'map = "office"' in (folder / "training_floors" / "office.toml").read_text()
+
+
 def test_what_only_prints_loads_nothing_heavy() -> None:
     program = "import sys, launcher.cli; print(*sys.modules)"
     done = subprocess.run([sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True)

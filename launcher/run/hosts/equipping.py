@@ -50,7 +50,7 @@ def equip_hosts(
         tell(f"  That {steps}: sightline join {name} {' '.join(peers)}")
         tell(f"  To start {services} at each boot, run there: sh {name}/{SERVICES}/install.sh")
         if are_routers(mission, peers):
-            tell(f"  To install only what a router needs, run there first: sh {name}/{SERVICES}/software.sh CLONE")
+            tell(f"  To install only what a router needs, run there first: sh {name}/{SERVICES}/software.sh SOURCE")
     if kinds:
         tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
 

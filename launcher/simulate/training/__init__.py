@@ -12,7 +12,7 @@ try:
 except ModuleNotFoundError as problem:
     if problem.name not in ("gymnasium", "pettingzoo"):
         raise
-    remedy = "in Sightline's folder, call pip install '.[training]'"
+    remedy = "pip install 'gymnasium>=1.1' 'pettingzoo>=1.25'"
     raise ModuleNotFoundError(f"training needs {problem.name}: {remedy}", name=problem.name) from None
 
 __all__ = ["ParallelTeamEnv", "TeamEnv", "VectorTeamEnv"]

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 import os
 import shlex
+import shutil
 from collections.abc import Sequence
 from importlib.resources import files
 from ipaddress import ip_address
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from launcher.describe.starter.example_files import EXAMPLES
 from launcher.run.hosts.places import address_of, are_routers, hosts_of
 from protocol.credentials.holders import LAUNCHER
 
@@ -80,7 +82,7 @@ def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
     """
     address = address_of(mission.entry(peers[0]).endpoint)[0]
     steps = {}
-    copy_packaged("mesh.sh", home / SERVICES / "mesh.sh")
+    shutil.copyfile(EXAMPLES / "mesh.sh", home / SERVICES / "mesh.sh")
     if _is_in_mesh(mission, address):
         steps["joins the mesh"] = _JOIN_MESH.format(address=address)
     if any(name in peers and one.device and not one.is_robot for name, one in mission.person_traits.items()):
@@ -113,7 +115,7 @@ def write_main_scripts(folder: Path, mission: Mission, scenario: Path) -> Path |
 
     home = folder / (peers[0] if peers else LAUNCHER)
     (home / SERVICES).mkdir(parents=True, exist_ok=True)
-    copy_packaged("mesh.sh", home / SERVICES / "mesh.sh")
+    shutil.copyfile(EXAMPLES / "mesh.sh", home / SERVICES / "mesh.sh")
     beside = shlex.quote(os.path.relpath(scenario.parent.resolve(), home.resolve()))
     run = f'exec sightline run "$(realpath "$here"/{beside})"/{shlex.quote(scenario.name)} --console\n'
     (home / START).write_bytes(os.fsencode(_HEAD + _JOIN_MESH.format(address=address) + _STAY_AWAKE + run))

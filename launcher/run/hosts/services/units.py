@@ -17,6 +17,7 @@ from agents.ros2.options import Ros2Options
 from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
+from launcher.describe.starter.example_files import EXAMPLES
 from launcher.run.hosts.services.localiser import LAUNCH_FILE, locate_frames, write_localiser, write_localiser_map
 from launcher.run.hosts.services.scripts import INHIBIT_SLEEP, SERVICES, copy_packaged
 
@@ -141,7 +142,7 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
             commands["sightline-router"] = "ros2 run rmw_zenoh_cpp rmw_zenohd"
 
     if profile is None or profile.timeout_s is None:
-        copy_packaged("watchdog.rclpy", folder / "ros2_watchdog.py")
+        shutil.copyfile(EXAMPLES / "ros2_watchdog.py", folder / "ros2_watchdog.py")
         arguments = f"-p timeout_s:={options.command_timeout_s:.2f} -r __ns:={options.prefix or '/'}"
         commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {arguments}"
 

@@ -4,6 +4,7 @@ import re
 import subprocess
 import sys
 import tomllib
+import zipfile
 
 import pytest
 
@@ -75,3 +76,9 @@ def test_the_installer_refuses_another_version_and_deletes_no_foreign_folder(tmp
     (other / "router.lock").write_text("rich==1.0\n")
     assert "another version" in install(tmp_path)
     assert "move it away" in install(ROOT) and notes.exists()
+
+    for home, said in ((tmp_path, "another version"), (ROOT, "move it away")):
+        lock = SERVICES.relative_to(ROOT) / "router.lock"
+        with zipfile.ZipFile(tmp_path / "sightline.whl", "w") as wheel:
+            wheel.write(home / lock, lock)
+        assert said in install(tmp_path / "sightline.whl")
