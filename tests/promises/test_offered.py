@@ -1,5 +1,7 @@
 """All that the manual has shown to programs still works: each line of ``offered.ini`` holds for today's code."""
 
+# ruff: noqa: ARG005 - the lambdas are only signatures
+
 from __future__ import annotations
 
 import dis
