@@ -15,7 +15,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
-from agents.briefing import (
+from agents.core.briefing import (
     CHARGE_S,
     MATCHED_M,
     POSE_AGE_S,
@@ -28,12 +28,12 @@ from agents.briefing import (
     RouterTraits,
     Team,
 )
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
-from agents.naming import Naming
-from agents.plug_ins import DriverChoice, EstimatorChoice, PolicyChoice, SensorChoice
-from agents.radio import Radio
-from agents.scanner_limits import ScannerLimits
-from agents.simulated.person.manners import Manners
+from agents.core.manners import Manners
+from agents.core.naming import Naming
+from agents.core.plug_ins import DriverChoice, EstimatorChoice, PolicyChoice, SensorChoice
+from agents.core.radio import Radio
+from agents.core.scanner_limits import ScannerLimits
+from agents.core.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from planning.footprint import Footprint
 from planning.radio.radio_model import RadioModel
 from planning.world.door_radii import DoorRadii
@@ -149,7 +149,7 @@ class PersonTraits(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     enters_s: float = 0.0
     leaves_s: float | None = None
     """Mission times at which the person comes in (``enters_s``), and starts to leave (``leaves_s``). See
-    :mod:`agents.tracking.attendance`."""
+    :mod:`agents.belief.tracking.attendance`."""
     is_robot: bool = False
     """Whether the agent is a robot that reports its own pose. Such an agent always ``announces``. A real robot agent
     has a ``device``, and its driver is in :attr:`Mission.drivers`."""
@@ -316,7 +316,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     estimator: EstimatorChoice | None = None
     """The estimator that locates the persons for planners and advice; None: the built-in track."""
     motion: Literal["steering", "stages"] = "stages"
-    """How robots get to their goals. With ``steering``, each robot steers itself (:mod:`agents.steering`). With
+    """How robots get to their goals. With ``steering``, each robot steers itself (:mod:`agents.robot.steering`). With
     ``stages``, the leader releases the stages of a certified motion, as in the thesis. A stored mission without this
     field used stages. A mission that stages do not support always uses steering (:meth:`as_run`)."""
     retreat_after_s: float = 10.0
@@ -325,11 +325,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Whether robots leave the chain to look for a person who has been lost for long
     (:mod:`agents.policies.search_party`)."""
     needs_majority: bool = False
-    """Whether robots drive only under an elected leader, even if all have scanners (:mod:`agents.team.direction`)."""
+    """Whether robots drive only under an elected leader, even if all have scanners
+    (:mod:`agents.belief.team.direction`)."""
     without: tuple[str, ...] = ()
-    """The leader's planners and passes that are switched off (:mod:`agents.optional_planners`)."""
+    """The leader's planners and passes that are switched off (:mod:`agents.core.optional_planners`)."""
     topology: TreeMethod = "optimum"
-    """How the leader finds the trees that it proposes (:mod:`agents.team.topology`)."""
+    """How the leader finds the trees that it proposes (:mod:`agents.belief.team.topology`)."""
     announces: bool = True
     """Whether the person announces position and goal, or only answers ranging."""
     ranging: RangingModel = RangingModel()
@@ -343,20 +344,21 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     pose_error_m: float = 0.0
     """Greatest distance between the true and the estimated position of a robot or the base station."""
     pose_noise_m: float = 0.0
-    """Standard deviation of the built-in robots' poses on each axis (:mod:`agents.hardware.localisation`)."""
+    """Standard deviation of the built-in robots' poses on each axis (:mod:`agents.simulated.bodies.localisation`)."""
     pose_jump_m: float = 0.0
     """Length of the jumps by which the built-in robots' localisation corrects itself."""
     tracking_error_m: float = 0.0
     """Greatest distance between a robot's path and its body, if its pose is exact
     (:mod:`agents.thesis.stages.tolerance`)."""
     nodes: int = 0
-    """Number of small routers that each robot carries and can drop (:mod:`agents.leading.node_drops`)."""
+    """Number of small routers that each robot carries and can drop (:mod:`agents.leader.node_drops`)."""
     body: Literal["disc", "differential"] = "disc"
-    """Kind of the built-in robots: :class:`agents.driver.DiscDriver`, or :mod:`agents.hardware.differential`."""
+    """Kind of the built-in robots: :class:`agents.simulated.bodies.disc.DiscDriver`, or
+    :mod:`agents.simulated.bodies.differential`."""
     slip: float = 0.0
     """Greatest share of a commanded distance that the built-in robots lose to wheel slip."""
     scanner: bool = False
-    """Whether robots have laser scanners. Built-in robots get :mod:`agents.hardware.simulated_scanner`."""
+    """Whether robots have laser scanners. Built-in robots get :mod:`agents.simulated.bodies.scanner`."""
     braking_s: float = 0.0
     """Longest time for which a robot drives on along its path after a command to stop; 0: it stops at once."""
     braking_m: float = 0.0
@@ -377,7 +379,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     talks: bool = False
     """Whether the simulated person sends voice to the base station all the time; only in a simulation."""
     tag_height_m: float | None = None
-    """Height of the person's tag, as in :attr:`agents.briefing.Person.tag_height_m`."""
+    """Height of the person's tag, as in :attr:`agents.core.briefing.Person.tag_height_m`."""
     north_deg: float | None = None
     """The direction of north, counter-clockwise from the map's x axis; None: unknown."""
     anchor: GeographicAnchor | None = None

@@ -15,8 +15,8 @@ from typing import Final, Protocol
 import numpy as np
 from numpy.typing import ArrayLike, NDArray
 
+from agents.core.plug_ins import Socket
 from agents.driver import Pose
-from agents.plug_ins import Socket
 from agents.simulated.scenery import Thing
 from planning.environment import Environment
 from planning.footprint import Footprint

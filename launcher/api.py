@@ -19,10 +19,10 @@ from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import Preparation, prepare, rehearse_policy
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.describe.scenario_file.stand_ins import with_stand_ins
-from launcher.review.judging.connection import Shares
+from launcher.review.judging.breaks.connection import Shares
+from launcher.review.judging.figures.setbacks import Setback
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.review.judging.report import Metrics
-from launcher.review.judging.setbacks import Setback
 from launcher.simulate.evaluation.mission_state import name_recording
 from launcher.simulate.evaluation.range_tap import RangeTap, describe_sites
 from launcher.simulate.virtual_team.listening import Listener, run_listening

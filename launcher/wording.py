@@ -44,7 +44,7 @@ def named_persons(persons: Iterable[str]) -> list[str]:
 
 
 def in_prose(peer: str, article: str = "the") -> str:
-    """Return a peer's name for use in a sentence. If the agent may be a robot, use :mod:`agents.naming` instead."""
+    """Return a peer's name for use in a sentence. If the agent may be a robot, use :mod:`agents.core.naming`."""
     return peer if is_named(peer) else f"{article} person".lstrip()
 
 

@@ -35,7 +35,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def pytest_runtest_teardown() -> None:
     # Whether a test's missions are forked must not depend on the plug-ins of earlier tests.
-    if (plug_ins := sys.modules.get("agents.plug_ins")) is not None:
+    if (plug_ins := sys.modules.get("agents.core.plug_ins")) is not None:
         plug_ins.LOADED.clear()
 
 

@@ -8,7 +8,7 @@ import numpy as np
 import shapely
 from msgspec import structs
 
-from agents.mapping.areas import area_of, edges_of
+from agents.belief.map_areas import area_of, edges_of
 from planning.environment import Environment
 from planning.world.start_floor import start_floor
 from protocol.messages import AreaKind, MapArea, MapCorrections

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
+from agents.belief.locating.announced_place import AnnouncedPlace
 from agents.mission import Mission, OnDemand, RosterEntry, brief
-from agents.scene.announced_hazards import AnnouncedHazards
-from agents.scene.body import SteeredBody
-from agents.scene.ranged_hazards import RangedHazards
-from agents.sensing.announced_place import AnnouncedPlace
+from agents.robot.perception.announced_hazards import AnnouncedHazards
+from agents.robot.perception.body import SteeredBody
+from agents.robot.perception.ranged_hazards import RangedHazards
 from agents.simulated.person.passing import Passing
 from agents.simulated.person.tracked_agent import TrackedAgent
 from protocol.messages import Point

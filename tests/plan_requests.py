@@ -2,8 +2,8 @@
 
 from dataclasses import replace
 
+from agents.belief.tracking.target import Target
 from agents.policies.request import PlanRequest
-from agents.tracking.target import Target
 
 
 def make_request(casting, onset, path=(), *, region=None, links=None, **fields):

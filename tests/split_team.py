@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from functools import cache
 
+from agents.core.records import AnyRecord
 from agents.peer.composition import Casting
-from agents.records import AnyRecord
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from planning.environment import Environment

@@ -2,7 +2,7 @@
 
 from msgspec import structs
 
-from agents.situation.estimate_report import with_track
+from agents.reporting.estimate_report import with_track
 from protocol.messages import EstimateReport, LikelyRoom, NearestRadio, TrackReport
 
 TRACK = TrackReport(

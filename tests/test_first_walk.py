@@ -7,8 +7,8 @@ import numpy as np
 import pytest
 from typer.testing import CliRunner
 
+from agents.core.postures import TRAILS_M
 from agents.policies import Posts
-from agents.simulated.person.postures import TRAILS_M
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario

@@ -60,100 +60,103 @@ MAY_USE = {
     "protocol/orders": "protocol protocol/messages protocol/credentials",
     "protocol/election": "protocol protocol/messages protocol/buses protocol/orders",  # one file has both
     "protocol/tree": "protocol protocol/messages",
-    # Beside its folders, agents has the seams and the values that all of them share: mission, role, driver, records.
-    "agents": "agents/hardware agents/peer agents/simulated planning/environment planning/links"
-    " planning/radio planning/world protocol protocol/buses protocol/carrying protocol/credentials"
-    " protocol/election protocol/messages protocol/tree estimation/steps",
-    "agents/linux": "agents/hardware",
-    "agents/hardware": "agents planning/environment planning/mapping protocol/buses protocol/credentials"
-    " protocol/messages estimation/steps",
-    "agents/ros2": "agents agents/hardware agents/situation planning/environment planning/map_files protocol/messages",
-    "agents/uwb": "agents agents/hardware",
-    "agents/sensing": "agents estimation/exact_sets estimation/measurements estimation/steps planning/environment"
-    " protocol protocol/messages",
-    "agents/tracking": "agents agents/sensing agents/team planning/environment planning/links planning/paths"
-    " planning/local_grid planning/mapping planning/readiness planning/world protocol/messages",
-    "agents/estimators": "agents agents/hardware agents/sensing agents/tracking estimation/ellipsoids"
-    " estimation/measurements planning/environment protocol/messages",
-    "agents/mapping": "agents agents/hardware agents/leading agents/policies agents/sensing agents/situation"
-    " agents/scene agents/steering agents/team agents/tracking estimation/measurements planning/environment"
-    " planning/links planning/mapping planning/paths planning/world protocol/election protocol/messages"
-    " protocol/orders",
-    "agents/orders": "agents agents/mapping agents/team agents/tracking planning/environment protocol/election"
-    " protocol/messages protocol/orders",
-    "agents/team": "agents agents/sensing planning/certificate planning/environment planning/links"
-    " planning/paths planning/radio planning/scheduling protocol protocol/buses protocol/carrying"
-    " protocol/election protocol/messages protocol/orders protocol/tree",
-    "agents/leading": "agents agents/hardware agents/policies agents/situation agents/steering agents/team"
-    " agents/tracking planning/environment planning/links planning/paths"
-    " planning/placements planning/radio planning/trees planning/world protocol/election protocol/messages"
-    " protocol/orders",
-    "agents/policies": "agents agents/scene agents/sensing agents/team agents/tracking planning/environment"
-    " planning/links planning/paths planning/placements planning/radio planning/readiness"
-    " planning/steering planning/training planning/trees planning/world protocol/messages",
-    "agents/scene": "agents agents/hardware agents/sensing agents/tracking"
-    " planning/environment planning/guard planning/mapping"
-    " planning/local_grid planning/paths planning/world protocol/messages",
-    "agents/steering": "agents agents/hardware agents/scene agents/team agents/tracking"
-    " planning/environment planning/guard planning/links planning/paths planning/steering planning/world"
+    # Among themselves, the folders of agents follow LAYERS.
+    "agents": "estimation/steps planning/environment planning/radio planning/world protocol/carrying"
     " protocol/election protocol/messages",
-    "agents/situation": "agents agents/mapping agents/policies agents/sensing agents/team agents/tracking"
-    " planning/environment planning/links planning/paths planning/radio planning/steering planning/world"
-    " protocol protocol/carrying protocol/election protocol/messages protocol/relaying",
-    "agents/peer": "agents/uwb agents/estimators"
-    " agents agents/hardware agents/leading agents/mapping agents/orders agents/policies"
-    " agents/sensing agents/scene agents/simulated agents/situation agents/steering agents/team agents/thesis"
-    " agents/tracking planning/environment planning/links planning/world protocol"
-    " protocol/buses protocol/carrying protocol/credentials protocol/election protocol/messages protocol/orders"
-    " protocol/relaying estimation/steps",
-    "agents/simulated": "agents/uwb"
-    " agents agents/hardware agents/sensing agents/situation agents/team planning/environment"
-    " estimation/steps planning/paths planning/radio planning/world protocol protocol/carrying protocol/messages",
-    "agents/thesis": "agents agents/hardware agents/leading agents/policies agents/steering agents/team"
-    " agents/scene planning/guard estimation/exact_sets planning/cells planning/certificate planning/environment"
-    " planning/links planning/motion planning/paths planning/placements planning/radio"
-    " planning/scheduling planning/trees planning/world protocol"
-    " protocol/election protocol/messages protocol/tree",
+    "agents/core": "planning/environment planning/links planning/radio planning/world protocol protocol/buses"
+    " protocol/carrying protocol/election protocol/messages protocol/tree",
+    "agents/hardware": "estimation/steps planning/environment planning/mapping protocol/buses protocol/credentials"
+    " protocol/messages",
+    "agents/belief": "estimation/exact_sets estimation/measurements estimation/steps planning/certificate"
+    " planning/environment planning/links planning/local_grid planning/mapping planning/paths planning/radio"
+    " planning/readiness planning/scheduling planning/world protocol protocol/buses protocol/carrying"
+    " protocol/election protocol/messages protocol/orders protocol/tree",
+    "agents/robot": "planning/environment planning/guard planning/links planning/local_grid planning/mapping"
+    " planning/paths planning/steering planning/world protocol/messages",
+    "agents/policies": "planning/environment planning/links planning/paths planning/placements planning/steering"
+    " planning/training planning/trees planning/world protocol/messages",
+    "agents/estimators": "estimation/ellipsoids estimation/measurements planning/environment protocol/messages",
+    "agents/reporting": "planning/environment planning/links planning/radio planning/world protocol"
+    " protocol/carrying protocol/election protocol/messages protocol/relaying",
+    "agents/ros2": "planning/environment planning/map_files protocol/messages",
+    "agents/leader": "planning/environment planning/links planning/paths planning/placements planning/radio"
+    " planning/readiness planning/steering planning/trees planning/world protocol/carrying protocol/election"
+    " protocol/messages protocol/orders",
+    "agents/mapping": "estimation/measurements planning/environment planning/links planning/mapping planning/paths"
+    " planning/world protocol/election protocol/messages protocol/orders",
+    "agents/thesis": "estimation/exact_sets planning/cells planning/certificate planning/environment planning/guard"
+    " planning/links planning/motion planning/paths planning/placements planning/radio planning/scheduling"
+    " planning/trees planning/world protocol protocol/election protocol/messages protocol/tree",
+    "agents/simulated": "estimation/steps planning/environment planning/paths planning/radio planning/world protocol"
+    " protocol/carrying protocol/messages",
+    "agents/peer": "estimation/steps planning/environment planning/links planning/world protocol protocol/buses"
+    " protocol/carrying protocol/credentials protocol/election protocol/messages protocol/orders protocol/relaying",
     # Among themselves, the folders of launcher follow WINGS.
     "launcher": "agents/estimators planning/map_files protocol protocol/messages",
-    "launcher/commands": "agents/peer agents/uwb planning/* protocol/credentials protocol/messages",
+    "launcher/commands": "agents/hardware agents/peer planning/* protocol/credentials protocol/messages",
     "launcher/describe/logs": "planning/*",
     "launcher/describe/scenario_file": "agents agents/* planning/* protocol protocol/*",
-    "launcher/describe/starter": "agents agents/hardware agents/peer planning/* protocol/messages",
+    "launcher/describe/starter": "agents agents/core agents/hardware planning/* protocol/messages",
     "launcher/editor": "planning planning/environment planning/map_files protocol/messages",
     "launcher/plan": "planning/* protocol/messages",
     "launcher/review/judging": "agents agents/* planning/environment protocol/* planning/links planning/map_files"
     " planning/radio planning/world",
-    "launcher/review/pages": "agents agents/peer agents/team planning/environment agents/mapping agents/situation"
+    "launcher/review/pages": "agents agents/belief agents/core agents/reporting planning/environment"
     " planning/map_files planning/world protocol/messages",
-    "launcher/review/survey": "agents agents/leading agents/team agents/tracking planning/environment planning/paths"
+    "launcher/review/survey": "agents agents/belief agents/core agents/leader planning/environment planning/paths"
     " planning/radio planning/world protocol/messages",
-    "launcher/review/trace": "agents/simulated agents planning/environment planning/radio protocol/carrying"
-    " protocol/messages protocol/tree agents/situation agents/team",
-    "launcher/run/hosts": "agents/peer agents/simulated agents agents/hardware agents/policies agents/ros2"
-    " agents/estimators agents/sensing agents/uwb planning/radio planning/map_files planning/mapping"
+    "launcher/review/trace": "agents agents/belief agents/core agents/reporting agents/simulated"
+    " planning/environment planning/radio protocol/carrying protocol/messages protocol/tree",
+    "launcher/run/hosts": "agents agents/belief agents/core agents/estimators agents/hardware agents/peer"
+    " agents/policies agents/ros2 agents/simulated planning/radio planning/map_files planning/mapping"
     " planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
     "launcher/run/live": "agents agents/* planning/environment protocol protocol/* planning/paths",
-    "launcher/run/uwb": "agents agents/uwb protocol",
-    "launcher/simulate/evaluation": "agents agents/estimators agents/peer agents/policies agents/sensing"
-    " agents/simulated agents/situation estimation/measurements planning/* protocol/messages",
-    "launcher/simulate/fast_world": "agents agents/policies agents/scene agents/simulated agents/tracking planning/*"
-    " protocol/messages",
-    "launcher/simulate/training": "agents agents/policies planning/training",
-    "launcher/simulate/gazebo": "agents agents/hardware agents/simulated planning planning/environment"
-    " protocol/messages agents/ros2",
-    "launcher/simulate/rules": "agents agents/* protocol protocol/*",
-    "launcher/simulate/sizing": "agents agents/policies planning/* protocol/messages",
+    "launcher/run/uwb": "agents agents/hardware protocol",
+    "launcher/simulate/evaluation": "agents agents/belief agents/core agents/estimators agents/policies"
+    " agents/reporting agents/simulated estimation/measurements planning/* protocol/messages",
+    "launcher/simulate/fast_world": "agents agents/belief agents/core agents/policies agents/robot agents/simulated"
+    " planning/* protocol/messages",
+    "launcher/simulate/training": "agents/core agents/policies planning/training",
+    "launcher/simulate/gazebo": "agents agents/core agents/hardware agents/ros2 agents/simulated planning"
+    " planning/environment protocol/messages",
+    "launcher/simulate/sizing": "agents agents/core agents/policies planning/* protocol/messages",
     "launcher/simulate/studies": "agents agents/* planning/* estimation/* protocol protocol/messages",
     "launcher/simulate/virtual_team": "agents agents/* planning/environment planning/radio protocol protocol/*",
     "launcher/simulate/workers": "agents agents/* planning/environment",
-    "launcher/watch/console": "agents agents/mapping agents/peer agents/situation agents/team planning/environment"
-    " planning/map_files protocol protocol/*",
-    "launcher/watch/device": "agents/peer agents/situation agents protocol/buses protocol protocol/credentials"
+    "launcher/watch/console": "agents agents/belief agents/core agents/mapping agents/peer agents/reporting"
+    " planning/environment planning/map_files protocol protocol/*",
+    "launcher/watch/device": "agents agents/peer agents/reporting protocol/buses protocol protocol/credentials"
     " protocol/messages",
-    "launcher/watch/tak": "agents/peer agents agents/situation planning/map_files protocol protocol/*",
+    "launcher/watch/tak": "agents agents/core agents/peer agents/reporting planning/map_files protocol protocol/*",
 }
 """Folder → folders that all files below it may import from besides their own. ``x/*``: any in x."""
+
+LAYERS = (
+    "core",
+    "hardware",
+    "belief",
+    "robot",
+    "policies",
+    "estimators",
+    "reporting",
+    "ros2",
+    "leader",
+    "mapping",
+    "thesis",
+    "simulated",
+    "peer",
+)
+"""The folders of agents, the lowest first. Each may use those before it."""
+
+USERS_MODULES = {
+    "agents/driver.py": "core",
+    "agents/mission.py": "core",
+    "agents/sensor.py": "core",
+    "agents/slant.py": "core",
+    "agents/user_logs.py": "core",
+    "agents/simulator.py": "simulated",
+}
+"""Module → its layer. Only modules that users import lie beside the folders of agents."""
 
 WINGS = ("describe", "plan", "review", "run", "simulate", "watch", "editor", "commands")
 """The folders of launcher. Each may use those before it. Beside them stand the entries and what all of them share."""
@@ -182,57 +185,56 @@ GATES = {
         "agents/ros2/zenoh_node.py",
     ],
     "rerun": [
-        "agents/peer/recording/",
-        "launcher/review/judging/recordings.py",
+        "agents/reporting/recording/",
+        "launcher/review/judging/storage/recordings.py",
         "launcher/simulate/studies/scans/recording.py",
     ],
     "gymnasium": ["launcher/simulate/training/"],
     "pettingzoo": ["launcher/simulate/training/"],
     "rosbags": ["launcher/simulate/studies/scans/bag_file.py"],
-    "rerun_bindings": ["agents/peer/recording/"],
+    "rerun_bindings": ["agents/reporting/recording/"],
     "cyclonedds": ["agents/ros2/"],
-    "serial": ["agents/uwb/serial_kit.py"],
+    "serial": ["agents/hardware/uwb/serial_kit.py"],
     "pytak": ["launcher/watch/tak/link.py"],
     "cryptography": ["protocol/credentials/"],
 }
 """Sockets, recordings and keys have one door each: only these may import the library."""
 
-PURE = ["planning/", "estimation/", "protocol/election/", "protocol/tree/", "protocol/messages/", "protocol/core.py"]
-PURE += [
-    "agents/simulated/person/",
-    "agents/thesis/",
-    "agents/sensing/",
-    "agents/team/",
+PURE = [
+    "planning/",
+    "estimation/",
+    *(f"protocol/{folder}/" for folder in ("carrying", "election", "messages", "relaying", "tree")),
+    "protocol/core.py",
+    *(f"protocol/credentials/{file}.py" for file in ("holders", "signer", "verifier")),
+    *(f"agents/{folder}/" for folder in ("belief", "robot", "policies", "leader", "thesis", "simulated")),
+    "agents/core/composite_role.py",
+    "agents/core/role.py",
     "agents/hardware/path_follower.py",
-]
-PURE += [f"agents/uwb/{file}.py" for file in ("kit", "conversation", "dwm1001", "dwm3001", "linktrack", "mauwb")]
-PURE += ["agents/leading/", "agents/policies/", "agents/mind.py", "agents/role.py"]
-PURE += [
-    "protocol/relaying/",
-    "protocol/carrying/",
-    "agents/situation/advice/",
-    "agents/scene/",
-    "agents/steering/",
-    "agents/tracking/",
+    *(f"agents/hardware/uwb/{file}.py" for file in ("kit", "conversation", "dwm1001", "dwm3001", "linktrack", "mauwb")),
     "agents/peer/person_senses.py",
-    "agents/simulated/",
     "agents/peer/voter_factory.py",
 ]
-PURE += ["protocol/credentials/verifier.py", "protocol/credentials/signer.py", "protocol/credentials/holders.py"]
 IMPURE = {"time", "datetime", "socket", "threading", "asyncio", "subprocess", "random", "zenoh"}
 SEEDED = "random.Random"
-TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/body_places.py"}
+TOUCH_FILES = {"planning/map_cache.py", "agents/simulated/bodies/body_places.py"}
 
 
 JUDGES = [
     "launcher/review/judging",
     "launcher/review/trace",
-    "launcher/simulate/rules",
+    "tests/faults/invariants",
     "launcher/simulate/virtual_team/ground_audit.py",
 ]
 JUDGES += ["tests/hostile/judge.py"]
-JUDGED = ("planning.guard.", "planning.unfolding.", "agents.scene.", "agents.steering.", "planning.steering.")
-READINGS = {("launcher/simulate/rules/ground_rules.py", "agents.steering.steered_robot.SteeredRobot")}
+JUDGED = (
+    "agents.leader.reservations.",
+    "planning.guard.",
+    "planning.unfolding.",
+    "agents.robot.perception.",
+    "agents.robot.steering.",
+    "planning.steering.",
+)
+READINGS = {("tests/faults/invariants/ground_rules.py", "agents.robot.steering.steered_robot.SteeredRobot")}
 """A judge may name these components, to find them in a simulated peer and read what they have said."""
 
 PLANE = ("planning.plane.", "protocol.messages.layers.")
@@ -242,9 +244,9 @@ PLANE_EDGE = {
     "protocol/messages/envelope.py": "converts the positions of messages to and from the wire",
     "protocol/schemas.py": "documents that",
     "launcher/api.py": "hands messages to programs as they are on the wire",
-    "agents/sensing/region_message.py": "shortens a region for its message, layer by layer",
-    "agents/situation/map_report.py": "makes a building of its message",
-    "agents/situation/whereabouts.py": "words the message of an estimate, also for readers who have no map",
+    "agents/belief/locating/region_message.py": "shortens a region for its message, layer by layer",
+    "agents/reporting/map_report.py": "makes a building of its message",
+    "agents/reporting/whereabouts.py": "words the message of an estimate, also for readers who have no map",
     "launcher/describe/scenario_file/storey_tables.py": "converts a scenario's positions before its maps are read",
 }
 
@@ -254,16 +256,16 @@ LAYER_USERS = [
     "agents/hardware/own_layer.py",
     # They are about stairs, whose gates name the layers on both sides.
     "agents/mapping/surveyor.py",
-    "agents/scene/flight_watch.py",
-    "agents/sensing/height.py",
-    "agents/sensing/storey_steps.py",
+    "agents/robot/perception/flight_monitor.py",
+    "agents/belief/locating/height.py",
+    "agents/belief/locating/storey_steps.py",
     "agents/simulated/changing_floor.py",
-    "agents/simulated/scanner_ranges.py",
-    "agents/situation/advice/stairs_advice.py",
-    "agents/steering/stairs.py",
-    "launcher/review/judging/report_estimate.py",
-    "launcher/review/judging/scanner_view.py",
-    "launcher/review/judging/stair_conduct.py",
+    "agents/simulated/bodies/scanner_ranges.py",
+    "agents/leader/advice/stairs_advice.py",
+    "agents/robot/steering/stairs.py",
+    "launcher/review/judging/locating/report_estimate.py",
+    "launcher/review/judging/safety/scanner_view.py",
+    "launcher/review/judging/safety/stair_conduct.py",
     "launcher/describe/scenario_file/storey_reach.py",
     "launcher/review/trace/true_space.py",
 ]
@@ -311,8 +313,9 @@ def sources(*places: str) -> Iterator[str]:
 
 
 def allows(folder: str, other: str) -> bool:
-    if folder.startswith("launcher") and other.startswith("launcher"):
-        return True
+    package = folder.partition("/")[0]
+    if package in ("agents", "launcher") and other.startswith(package):
+        return True  # LAYERS and WINGS decide
     wanted = MAY_USE[folder].split()
     ground = {"maps", "maps/compilation"} | ({"planning"} if folder.startswith(("agents", "launcher")) else set())
     return other in {folder} | ground or other in wanted or f"{other.partition('/')[0]}/*" in wanted
@@ -354,6 +357,24 @@ def module_file(name: str) -> str:
     path = ROOT.joinpath(*name.split("."))
     files = (file for one in (path, path.parent) for file in (one / "__init__.py", one.with_suffix(".py")))
     return next(file for file in files if file.is_file()).relative_to(ROOT).as_posix()
+
+
+def layer_of(file: str) -> str:
+    return USERS_MODULES.get(file) or file.split("/")[1]
+
+
+def test_agents_has_only_its_layers_and_the_modules_that_users_import() -> None:
+    assert {file.parent.name for file in ROOT.glob("agents/*/__init__.py")} == {*LAYERS}
+    assert {f"agents/{file.name}" for file in ROOT.glob("agents/[a-z]*.py")} == {*USERS_MODULES}
+
+
+def test_no_import_within_agents_runs_upwards() -> None:
+    for file in set(sources("agents")) - {"agents/__init__.py"}:
+        for line, name, _ in imports(file):
+            if name.startswith("agents."):
+                own = layer_of(file)
+                used = layer_of(module_file(name))
+                assert LAYERS.index(used) <= LAYERS.index(own), f"{file}:{line}: {own} may not use {used}"
 
 
 def test_no_files_import_each_other_in_a_circle() -> None:
@@ -408,7 +429,7 @@ def test_sockets_recordings_and_keys_have_one_door_each(library: str) -> None:
 
 def test_a_team_loads_only_the_half_of_estimation_that_it_runs() -> None:
     """The thesis' ellipsoids, filters and control laws are for studies, and cost a peer nothing."""
-    code = "import agents.peer.composition, agents.leading.planner.team_planner, sys; print(*sys.modules)"
+    code = "import agents.peer.composition, agents.leader.planner.team_planner, sys; print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
     rooms = {name.split(".")[1] for name in loaded.stdout.split() if name.startswith("estimation.")}
     assert rooms == {"arrays", "exact_sets", "kernel", "measurements", "steps"}
@@ -421,7 +442,7 @@ def test_pure_cores_know_no_clock_socket_or_thread() -> None:
 
 
 def test_a_team_that_steers_itself_loads_nothing_of_the_thesis() -> None:
-    modules = "agents.peer.composition, agents.leading.planner.team_planner, agents.policies.foresight.foresight"
+    modules = "agents.peer.composition, agents.leader.planner.team_planner, agents.leader.foresight.foresight"
     code = f"import {modules}, sys; print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", code], cwd=ROOT, capture_output=True, text=True, check=True)
     assert [name for name in loaded.stdout.split() if name.startswith("agents.thesis")] == []

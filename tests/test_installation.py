@@ -7,7 +7,7 @@ import zipfile
 
 import pytest
 
-from agents.scenario_modules import OUR_PACKAGES
+from agents.core.scenario_modules import OUR_PACKAGES
 from launcher.simulate.workers.source_digest import digest_source
 from tests.places import ROOT
 

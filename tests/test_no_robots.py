@@ -7,12 +7,12 @@ import pytest
 import shapely
 
 from agents.mission import GeographicAnchor
-from agents.situation.nearest_radio import choose_nearest
-from agents.situation.shown_coverage import covered_floor
+from agents.reporting.nearest_radio import choose_nearest
+from agents.reporting.shown_coverage import covered_floor
 from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.figures_in_words import tell_figures
+from launcher.review.judging.text.figure_text import tell_figures
 from launcher.run.live.observer import TeamView
 from launcher.watch.tak.events import describe_status
 from protocol.messages import MeasuredLink

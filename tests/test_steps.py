@@ -6,13 +6,13 @@ import warnings
 import numpy as np
 import pytest
 
+from agents.belief.tracking.tracker import RangedTracker
+from agents.core.advice_text import REACTS_S
 from agents.peer.person_senses import PersonSenses
 from agents.simulated import ground_truth
 from agents.simulated.person import phone
 from agents.simulated.person.phone import SimulatedPhone
 from agents.simulated.person.router_errand import RouterErrand
-from agents.situation.advice.advice_words import REACTS_S
-from agents.tracking.tracker import RangedTracker
 from estimation.steps.step import Step, Strides
 from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.fault_timetable import Timetable
@@ -20,7 +20,7 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team.simulation import simulate
 from planning.world.router_spots import WALKS_M
-from tests.agents.tracking.stepped_walk import ExactPhone
+from tests.agents.belief.tracking.stepped_walk import ExactPhone
 from tests.places import ROOT
 
 ROUTERS_ALONE = """

@@ -1,4 +1,4 @@
-"""The interface and the runner for a user's own estimator, which locates the person for the team.
+"""What does a user's own estimator get, and what does it return? An estimator locates the person for the team.
 
 Start with :mod:`agents.estimators.estimator`. Everything that such an estimator needs can be imported from here.
 """

@@ -8,9 +8,9 @@ from typing import Final, NamedTuple
 import numpy as np
 import shapely
 
+from agents.belief.locating.target_set import TargetSet, describe
+from agents.belief.tracking.track import PARTICLES, ParticleTrack
 from agents.estimators.checked_estimator import region_of
-from agents.sensing.target_set import TargetSet, describe
-from agents.tracking.track import PARTICLES, ParticleTrack
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside

@@ -15,14 +15,14 @@ import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
-from agents.blame import locate
-from agents.call_board import GivenUp, calling
+from agents.core.call_status import GivenUp, calling
+from agents.core.interrupts import LOOK_S, interrupt
+from agents.core.plug_ins import EstimatorChoice, is_users
+from agents.core.user_tracebacks import locate
 from agents.estimators.estimator import Estimator, PositionEstimate, Range, RangingSite
 from agents.estimators.loading import check_estimator
 from agents.estimators.region_outline import find_outline
 from agents.hardware.call_thread import CallThread
-from agents.interrupts import LOOK_S, interrupt
-from agents.plug_ins import EstimatorChoice, is_users
 from protocol.messages import EstimatorReport, Point
 
 PATIENCE_S: Final = 5.0

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from agents.briefing import Briefing, Person
+from agents.core.briefing import Briefing, Person
+from agents.core.plug_ins import TRACK, EstimatorChoice, Socket
 from agents.estimators.estimator import RangingSite
-from agents.plug_ins import TRACK, EstimatorChoice, Socket
 from planning.environment import Environment
 
 SOCKET: Final = Socket(

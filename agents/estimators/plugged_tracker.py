@@ -10,18 +10,18 @@ from typing import Final
 
 from msgspec import structs
 
+from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.belief.tracking.habit import leave_footprint
+from agents.belief.tracking.target import Glance, Target
+from agents.belief.tracking.track import ParticleTrack
+from agents.belief.tracking.tracker import RangedTracker
+from agents.core.periodic import Rhythm
+from agents.core.plug_ins import EstimatorChoice
+from agents.core.role import Compute, Effect, Event, JobDone, Woken
 from agents.estimators.answer_target import Answer, place_answer
 from agents.estimators.checked_estimator import CheckedEstimator, FailedEstimator
 from agents.estimators.estimator import Range, RangingSite
 from agents.estimators.range_queue import PERIOD_S, RangeQueue, read_range
-from agents.plug_ins import EstimatorChoice
-from agents.rhythm import Rhythm
-from agents.role import Compute, Effect, Event, JobDone, Woken
-from agents.sensing.shared_estimate import SharedEstimate
-from agents.tracking.habit import leave_footprint
-from agents.tracking.target import Glance, Target
-from agents.tracking.track import ParticleTrack
-from agents.tracking.tracker import RangedTracker
 from planning.environment import Environment
 from protocol.messages import EstimatorReport, Point
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Final
 
+from agents.belief.locating.range_message import range_to_wire
 from agents.estimators.estimator import Range
-from agents.sensing.range_message import range_to_wire
 from estimation.measurements.range_log import TimedRange
 
 PERIOD_S: Final = 0.25

@@ -1,4 +1,4 @@
-"""The link between a peer and its body: checks of users' drivers and sensors, and the built-in simulated bodies.
+"""How are real devices reached? A user's drivers and sensors run here, and all their results are checked.
 
 Start with :mod:`agents.hardware.checked_driver`.
 """

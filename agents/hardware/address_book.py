@@ -11,8 +11,8 @@ import math
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Final
 
-from agents.records import LogLine
-from agents.role import Effect, Event, Heard, Publish, Record, Woken
+from agents.core.records import LogLine
+from agents.core.role import Effect, Event, Heard, Publish, Record, Woken
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.messages import SensorAddress, SensorAddresses
 

@@ -10,7 +10,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Any, Final
 
-from agents.briefing import Briefing
+from agents.core.briefing import Briefing
 from agents.hardware.checked_answers import Wrong
 from agents.hardware.checked_driver import FIRST_S, CheckedDriver
 from agents.hardware.checked_pressure import checked_pressure

@@ -1,8 +1,8 @@
 """A robot that is the tracked agent, behind a user's driver. Sightline reads this robot, and never drives it.
 
 The team's guards take the time of a message as the time of the position in it. So no pose older than
-:data:`agents.briefing.POSE_AGE_S` is published. The team's error bound for the agent includes the distance that the
-agent can travel in that time.
+:data:`agents.core.briefing.POSE_AGE_S` is published. The team's error bound for the agent includes the distance that
+the agent can travel in that time.
 """
 
 from __future__ import annotations
@@ -15,7 +15,8 @@ from typing import Any, Final, NamedTuple
 
 from msgspec import structs
 
-from agents.briefing import POSE_AGE_S, Briefing
+from agents.core.briefing import POSE_AGE_S, Briefing
+from agents.core.wording import describe_point
 from agents.hardware.checked_answers import Wrong, as_number
 from agents.hardware.checked_driver import LOOKS_S, CheckedDriver
 from agents.hardware.checked_route import CheckedRoute, cut_at_walls
@@ -23,7 +24,6 @@ from agents.hardware.own_layer import OwnLayer
 from agents.hardware.pose_checkpoint import PoseCheckpoint
 from agents.hardware.pose_judge import PoseJudge
 from agents.hardware.pose_velocity import PoseVelocity
-from agents.wording import describe_point
 from planning.environment import Environment
 from protocol.messages import Advice, Intent, Point
 

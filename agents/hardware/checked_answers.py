@@ -6,7 +6,7 @@ import math
 from collections.abc import Callable, Collection, Mapping
 from typing import Any, Final
 
-from agents.briefing import Ranging, Team
+from agents.core.briefing import Ranging, Team
 from agents.driver import Pose, Ranged
 from agents.hardware.failure_codes import is_failure_code
 from protocol.messages import Point, Slant

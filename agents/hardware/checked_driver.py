@@ -30,7 +30,12 @@ from dataclasses import dataclass, fields, replace
 from time import monotonic
 from typing import Any, Final, NamedTuple, cast
 
-from agents.briefing import Briefing
+from agents.core.briefing import Briefing
+from agents.core.frames import carried, inverted
+from agents.core.records import LogLine, Mishap
+from agents.core.scanned import Scanned
+from agents.core.wheel_limits import WheelLimits
+from agents.core.wording import describe_point
 from agents.driver import Battery, ClockedDriver, Driver, Pose, Ranged, patience_s
 from agents.hardware.call_thread import CallThread
 from agents.hardware.checked_answers import (
@@ -46,17 +51,12 @@ from agents.hardware.checked_answers import (
 from agents.hardware.checked_battery import checked_battery
 from agents.hardware.checked_limits import checked_limits
 from agents.hardware.checked_scans import LatestScan, checked_scan, judge_field, warn_of_field
-from agents.hardware.frames import carried, inverted
 from agents.hardware.loading import follows_clock
 from agents.hardware.localising_turn import LocalisingTurn
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.pose_checkpoint import PoseCheckpoint
 from agents.hardware.pose_judge import PoseJudge
-from agents.hardware.scanned import Scanned
 from agents.hardware.troubles import Troubles
-from agents.hardware.wheel_limits import WheelLimits
-from agents.records import LogLine, Mishap
-from agents.wording import describe_point
 from planning.environment import Environment
 from protocol.messages import Point
 

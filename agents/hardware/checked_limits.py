@@ -5,9 +5,9 @@ from __future__ import annotations
 from numbers import Real
 from typing import Any, Final
 
+from agents.core.wheel_limits import WheelLimits
 from agents.driver import Driver, Pose
 from agents.hardware.checked_answers import Wrong
-from agents.hardware.wheel_limits import WheelLimits
 
 RANGES: Final = {
     "gain_m_s2": (0.01, 100.0),

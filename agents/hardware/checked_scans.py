@@ -8,9 +8,9 @@ from typing import Any, Final
 
 import numpy as np
 
+from agents.core.scanned import AT_REACH, LEAST_FIELD_RAD, Scanned
 from agents.driver import Pose, Scan
 from agents.hardware.checked_answers import BESIDE_M, Wrong
-from agents.hardware.scanned import AT_REACH, LEAST_FIELD_RAD, Scanned
 from planning.arrays import Floats
 from protocol.messages import MOST_RAYS, Point
 

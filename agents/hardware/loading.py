@@ -6,9 +6,9 @@ import inspect
 from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Final, TypeAlias
 
+from agents.core.plug_ins import DriverChoice, Socket, UnfitPlugIn
 from agents.driver import Driver
 from agents.hardware.profiles import ROS_2_DRIVER
-from agents.plug_ins import DriverChoice, Socket, UnfitPlugIn
 
 BUILT_IN: Final[Mapping[str, str]] = {
     "ros2": ROS_2_DRIVER,

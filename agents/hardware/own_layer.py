@@ -8,7 +8,7 @@ from typing import cast
 
 import shapely
 
-from agents.hardware.frames import Place
+from agents.core.frames import Place
 from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
 from protocol.messages import Point

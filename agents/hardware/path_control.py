@@ -13,8 +13,8 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import Final
 
+from agents.core.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from agents.hardware.path_follower import distance_off, nearest_between
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from protocol.messages import Point
 
 AHEAD_M: Final = 0.6

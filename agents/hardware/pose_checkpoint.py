@@ -9,7 +9,7 @@ from __future__ import annotations
 import math
 from typing import Any, Final
 
-from agents.briefing import RobotTraits
+from agents.core.briefing import RobotTraits
 from agents.driver import Pose
 from agents.hardware.checked_answers import Wrong, checked_pose
 from protocol.messages import Point

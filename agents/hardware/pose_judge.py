@@ -18,9 +18,9 @@ from typing import Final
 import numpy as np
 from scipy.spatial import KDTree
 
+from agents.core.frames import SAME_FRAME, Place, carried, composed, inverted
+from agents.core.scanned import Scanned
 from agents.driver import Pose
-from agents.hardware.frames import SAME_FRAME, Place, carried, composed, inverted
-from agents.hardware.scanned import Scanned
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.mapping.scan_fit import SEARCH_M, ScanFit, ScanOnMap

@@ -41,7 +41,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
-from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
+from agents.core.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from planning.footprint import Footprint, rectangle
 
 ProfileName = Literal["turtlebot3", "turtlebot4", "jackal", "go2"]

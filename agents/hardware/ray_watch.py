@@ -13,7 +13,7 @@ from typing import Final
 import numpy as np
 from scipy.ndimage import grey_opening
 
-from agents.hardware.scanned import Scanned
+from agents.core.scanned import Scanned
 from planning.arrays import Bools, Floats, Ints
 
 DEGREES: Final = 360

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from agents.briefing import Briefing
+from agents.core.briefing import Briefing
 from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_answers import Wrong
 from planning.environment import Environment

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Final, Literal
 
-from agents.records import LogLine, Mishap
+from agents.core.records import LogLine, Mishap
 
 QUIET_S: Final = 2.0
 """Time without a recurrence after which a fault is over."""

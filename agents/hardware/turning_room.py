@@ -9,9 +9,9 @@ from typing import Final
 import numpy as np
 from scipy.ndimage import minimum_filter1d
 
-from agents.briefing import RobotTraits
+from agents.core.briefing import RobotTraits
+from agents.core.scanned import Scanned
 from agents.hardware.ray_watch import DEGREES, in_degrees
-from agents.hardware.scanned import Scanned
 from planning.arrays import Floats
 from protocol.messages import Point
 

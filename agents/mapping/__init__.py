@@ -1,4 +1,5 @@
-"""The components with which the team corrects its map during a mission (docs/reference/mapping.md).
+"""How does the team correct its map during a mission (docs/reference/mapping.md)?
 
-Start with :mod:`agents.mapping.team_map`.
+Each revision of the map gets its own tables for belief, steering and planning, so this folder lies above those. Start
+with :mod:`agents.mapping.team_map`.
 """

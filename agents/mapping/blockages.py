@@ -10,8 +10,8 @@ import numpy as np
 import shapely
 from msgspec import structs
 
-from agents.briefing import RobotTraits
-from agents.mapping.areas import area_of, shape_of
+from agents.belief.map_areas import area_of, shape_of
+from agents.core.briefing import RobotTraits
 from agents.mapping.revising import MapNews
 from planning.world.world import World
 from protocol.messages import MapArea, Point

@@ -9,7 +9,7 @@ import shapely
 from msgspec import structs
 from shapely.geometry.base import BaseGeometry
 
-from agents.mapping.areas import STOPS_WHEELS, area_of, shapes_of
+from agents.belief.map_areas import STOPS_WHEELS, area_of, shapes_of
 from agents.mapping.map_tables import Atlas, object_to_tables
 from protocol.messages import MapArea, MapCorrections, OperatorOrder
 from protocol.orders.ledger import Ledger

@@ -13,15 +13,15 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.briefing import Person, Rates, Team
+from agents.belief.locating.announced_place import AnnouncedPlace
+from agents.belief.locating.lying_detector import BODY_M
+from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.belief.team.latest_reports import LatestReports
+from agents.core.briefing import Person, Rates, Team
+from agents.core.radio import Radio
 from agents.driver import patience_s
-from agents.radio import Radio
-from agents.scene.passers_by import STRIDE_M, WALKED_M, Mover
-from agents.scene.scan_memory import FOLLOWED_M
-from agents.sensing.announced_place import AnnouncedPlace
-from agents.sensing.lying_watch import BODY_M
-from agents.sensing.shared_estimate import SharedEstimate
-from agents.team.latest_reports import LatestReports
+from agents.robot.perception.passers_by import STRIDE_M, WALKED_M, Mover
+from agents.robot.perception.scan_memory import FOLLOWED_M
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats
 from planning.mapping.moved_hits import find_near, find_runs

@@ -12,22 +12,22 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Final
 
-from agents.briefing import Ranging, Team
-from agents.mapping.areas import area_of
+from agents.belief.links.link_monitor import LinkWatch
+from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.belief.map_areas import area_of
+from agents.belief.team.election import Allegiance
+from agents.belief.team.order_ledger import OrderBook
+from agents.core.briefing import Ranging, Team
+from agents.core.records import LogLine
+from agents.core.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
 from agents.mapping.blockages import age_blockages, blocked_area
 from agents.mapping.disputes import MUTED_S, Disputes
-from agents.mapping.map_desk import MapDesk
+from agents.mapping.map_orders import MapDesk
 from agents.mapping.map_tables import Atlas
 from agents.mapping.revising import AHEAD_S, MapNews, Revised, revise
 from agents.mapping.team_map import TeamMap
 from agents.mapping.tile_message import unpack_tile
 from agents.mapping.wall_check import WallCheck
-from agents.records import LogLine
-from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
-from agents.sensing.shared_estimate import SharedEstimate
-from agents.team.allegiance import Allegiance
-from agents.team.link_watch import LinkWatch
-from agents.team.order_book import OrderBook
 from planning.arrays import Int8s
 from planning.mapping.raster import CELL_M, TILE, Index, Tiles
 from planning.mapping.scan_grid import TILES

@@ -10,19 +10,19 @@ import numpy as np
 import shapely
 from numpy.typing import NDArray
 
+from agents.belief.locating.sighted_set import AgentSight
+from agents.belief.locating.silent_radio import HiddenGround
+from agents.belief.locating.walls_between import hidden_ground
+from agents.belief.map_areas import corrected_floor, shape_of, shapes_of
+from agents.belief.tracking.particle_filter import ParticleFilter
 from agents.driver import CLEARANCE_M
-from agents.leading.planner.team_planner import TeamPlanner
-from agents.mapping.areas import corrected_floor, shape_of, shapes_of
+from agents.leader.advice.breaks_ahead import BreaksAhead
+from agents.leader.planner.team_planner import TeamPlanner
 from agents.mapping.patches import PLAN
 from agents.mapping.questions import first_doubts
 from agents.policies.roadmap import Roadmap
-from agents.sensing.sighted_set import AgentSight
-from agents.sensing.silent_radio import HiddenGround
-from agents.sensing.walls_between import hidden_ground
-from agents.situation.advice.breaks_ahead import BreaksAhead
-from agents.steering.floors import steered_floor
-from agents.steering.snapshot import SteeredFloor
-from agents.tracking.particle_filter import ParticleFilter
+from agents.robot.steering.floors import steered_floor
+from agents.robot.steering.snapshot import SteeredFloor
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.links.link_model import LinkModel

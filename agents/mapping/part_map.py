@@ -11,12 +11,12 @@ import math
 from collections.abc import Iterable
 from typing import Final
 
+from agents.belief.team.direction import Direction
+from agents.core.role import Compute, Effect, Event, Heard, JobDone
 from agents.mapping.map_maker import MOST_SEEN, PERIOD_S
 from agents.mapping.revising import FoundThings, find_things
 from agents.mapping.team_map import TeamMap
 from agents.mapping.tile_message import unpack_tile
-from agents.role import Compute, Effect, Event, Heard, JobDone
-from agents.team.direction import Direction
 from planning.arrays import Int8s
 from planning.mapping.raster import Index, Tiles
 from protocol.messages import MOST_PART_AREAS, MapArea, MapObservation

@@ -14,7 +14,7 @@ import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
-from agents.mapping.areas import area_of, corrected_floor, shape_of, shapes_of
+from agents.belief.map_areas import area_of, corrected_floor, shape_of, shapes_of
 from agents.mapping.wall_check import DOUBTED_M
 from planning.environment import Environment
 from protocol.messages import MapArea

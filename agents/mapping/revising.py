@@ -11,7 +11,7 @@ import shapely
 from msgspec import structs
 from shapely.geometry.base import BaseGeometry
 
-from agents.mapping.areas import ADDS_FLOOR, STOPS_WHEELS, area_of, corrected_floor, seen_walls, shape_of, shapes_of
+from agents.belief.map_areas import ADDS_FLOOR, STOPS_WHEELS, area_of, corrected_floor, seen_walls, shape_of, shapes_of
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.patches import MOST_CORNERS, is_within_limits
 from agents.mapping.questions import opened_by_answer, with_questions

@@ -17,16 +17,16 @@ from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 
-from agents.briefing import MATCHED_M, RobotTraits
-from agents.hardware.frames import composed
+from agents.belief.tracking.empty_floor import EmptyFloor
+from agents.core.briefing import MATCHED_M, RobotTraits
+from agents.core.frames import composed
+from agents.core.role import Effect, Event, Publish, Scanned, Woken
 from agents.mapping.known_bodies import KnownBodies, on_walkers
 from agents.mapping.map_tables import MapTables
 from agents.mapping.tile_message import pack_tile
-from agents.role import Effect, Event, Publish, Scanned, Woken
-from agents.scene.passers_by import TeamBodies
-from agents.scene.scan_memory import RECENT_S
-from agents.scene.scan_view import ScanView
-from agents.tracking.empty_floor import EmptyFloor
+from agents.robot.perception.passers_by import TeamBodies
+from agents.robot.perception.scan_memory import RECENT_S
+from agents.robot.perception.scan_view import ScanView
 from planning.arrays import Floats
 from planning.mapping.expectation import PLAN_GATE_M
 from planning.mapping.raster import Index

@@ -16,14 +16,14 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
+from agents.belief.team.election import Allegiance
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.order_ledger import OrderBook
+from agents.core.records import LogLine
+from agents.core.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
 from agents.mapping.closed_areas import closed_areas, with_own_areas
 from agents.mapping.map_tables import KEPT, Atlas, MapTables, object_to_tables
 from agents.mapping.patches import PLAN, patch_between, patched
-from agents.records import LogLine
-from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
-from agents.team.allegiance import Allegiance
-from agents.team.latest_reports import LatestReports
-from agents.team.order_book import OrderBook
 from protocol.messages import MapArea, MapCorrections, MapPatch, MapRevision
 
 BEYOND_M: Final = 250.0

@@ -20,7 +20,7 @@ import numpy as np
 import shapely
 from scipy.spatial import KDTree
 
-from agents.sensing.latest_ranges import LATEST_S, ReadRange
+from agents.belief.locating.latest_ranges import LATEST_S, ReadRange
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 

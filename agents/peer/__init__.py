@@ -1,4 +1,4 @@
-"""The factories that compose a peer, and the code that runs a peer as a process.
+"""How is a peer put together, run as a process, and reached by the operators' orders?
 
-Start with :mod:`agents.peer.voter_factory`.
+Start with :mod:`agents.peer.voter_factory`. The process begins in :mod:`agents.peer.runtime`.
 """

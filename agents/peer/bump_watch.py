@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from typing import Final
 
-from agents.role import Drive
+from agents.core.role import Drive
 
 ROLLS_S: Final = 1.0
 """Time for which a body counts as moving after its last command to move has ended. The robots of all profiles stop

@@ -13,43 +13,44 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias, cast
 
-from agents.briefing import Briefing, Person
-from agents.driver import DiscDriver, Driver
+from agents.belief.links.carried_routers import CarriedRouters
+from agents.belief.links.data_routes import DataRoutes
+from agents.belief.links.probes import Probes
+from agents.belief.locating.height import Barometer, HeightWatch
+from agents.belief.locating.sighted_set import AgentSight
+from agents.belief.locating.step_counter import LATE_S
+from agents.belief.locating.step_reporter import StepReporter
+from agents.belief.locating.tag_side import TagSide
+from agents.belief.team.election import Allegiance
+from agents.belief.team.pose_reporter import PoseReporter
+from agents.belief.team.router import router_parts
+from agents.belief.team.sensor_health import SensorHealth
+from agents.core.briefing import Briefing, Person
+from agents.core.composite_role import Mind, Part
+from agents.core.plug_ins import DriverChoice
+from agents.core.role import Role
+from agents.driver import Driver
 from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_agent import CheckedAgent
 from agents.hardware.checked_driver import CheckedDriver
-from agents.hardware.differential import DifferentialDriver
 from agents.hardware.loading import build
 from agents.hardware.simulator_clock import SimulatorClock, SimulatorDriver
 from agents.hardware.tag_radio import TagRadio
-from agents.mind import Mind, Part
+from agents.leader.advice.device import Device
+from agents.leader.advice.leaving_taps import LeavingTaps
+from agents.leader.advice.router_taps import RouterTaps
 from agents.mission import Mission, brief
 from agents.peer.equipment import Equipment
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.peer_sensors import PeerSensors, needs_pressure, senses
 from agents.peer.planners import roadmap_for
 from agents.peer.voter_factory import VoterFactory, VoterParts
-from agents.plug_ins import DriverChoice
-from agents.role import Role
-from agents.sensing.height import Barometer, HeightWatch
-from agents.sensing.sighted_set import AgentSight
-from agents.sensing.step_counter import LATE_S
-from agents.sensing.step_reporter import StepReporter
-from agents.sensing.tag_side import TagSide
+from agents.simulated.bodies.differential import DifferentialDriver
+from agents.simulated.bodies.disc import DiscDriver
 from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.physics import Physics
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulated.stage import Stage
-from agents.situation.advice.device import Device
-from agents.situation.advice.leaving_taps import LeavingTaps
-from agents.situation.advice.router_taps import RouterTaps
-from agents.team.allegiance import Allegiance
-from agents.team.carried_routers import CarriedRouters
-from agents.team.data_routes import DataRoutes
-from agents.team.pose_reporter import PoseReporter
-from agents.team.probes import Probes
-from agents.team.router import router_parts
-from agents.team.sensor_health import SensorHealth
 from planning.environment import Environment
 from planning.world.start_floor import has_plan
 from planning.world.world import World
@@ -59,7 +60,7 @@ from protocol.messages import Point, Term
 from protocol.orders.notary import Notary, Witness
 
 if TYPE_CHECKING:
-    from agents.leading.planner.team_planner import TeamPlanner
+    from agents.leader.planner.team_planner import TeamPlanner
     from agents.thesis.deployments.deployment_planner import DeploymentPlanner
 
 PeerBody: TypeAlias = DiscDriver | DifferentialDriver | CheckedDriver

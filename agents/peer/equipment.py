@@ -14,13 +14,13 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
+from agents.hardware.uwb.kit import Role
+from agents.hardware.uwb.kits import KITS, role_of
 from agents.mission import Mission
 from agents.peer.mission_clock import MissionClock
 from agents.peer.peer_sensors import PeerSensors, counts_by_phone, sensor_team
 from agents.peer.phone_inlet import PhoneInlet, inlet_address
 from agents.peer.stand_in import StandIn
-from agents.uwb.kit import Role
-from agents.uwb.kits import KITS, role_of
 
 if TYPE_CHECKING:
     from agents.simulated.kits.played_kit import PlayedKit

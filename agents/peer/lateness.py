@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Final
 
-from agents.records import Lateness
+from agents.core.records import Lateness
 
 GATHERED_S: Final = 1.0
 """Span of mission time whose wake-ups are gathered in one record."""

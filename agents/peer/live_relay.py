@@ -12,10 +12,10 @@ from contextlib import suppress
 from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Final
 
+from agents.core.records import AnyRecord, ChannelUse, LogLine
 from agents.mission import Mission
 from agents.peer.passing_on import pass_on
 from agents.peer.right_of_way import RightOfWay
-from agents.records import AnyRecord, ChannelUse, LogLine
 from protocol.buses.bus import BusEvent, Deliver, Received
 from protocol.buses.datagrams import Datagrams
 from protocol.carrying.channels import Lane
@@ -24,7 +24,7 @@ from protocol.relaying.frames import MOST_BYTES, WRAPPING_BYTES
 from protocol.relaying.relay import DataArrived
 
 if TYPE_CHECKING:
-    from agents.role import Role
+    from agents.core.role import Role
     from protocol.buses.zenoh_bus import ZenohBus
     from protocol.credentials.identity import Identity
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 
+from agents.belief.team.close_peers import ClosePeers
+from agents.core.records import Hearing
+from agents.core.role import Role
 from agents.mission import Mission
-from agents.records import Hearing
-from agents.role import Role
-from agents.team.close_peers import ClosePeers
 from protocol.buses.bus import Deliver
 from protocol.relaying.frames import Checksums
 from protocol.relaying.members import Members

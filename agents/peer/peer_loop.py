@@ -2,7 +2,7 @@
 
 Votes, leases and commands to the body never wait for the recording: records are written when nothing is due.
 Planning pauses while the loop works. The estimate takes only a few ranges at once
-(:mod:`agents.sensing.range_batches`).
+(:mod:`agents.belief.locating.range_batches`).
 """
 
 from __future__ import annotations
@@ -12,17 +12,17 @@ from collections import deque
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Final
 
+from agents.core.records import AnyRecord, LogLine, Mishap
+from agents.core.role import Called, JobDone, Written
 from agents.peer.lateness import LatenessGauge
 from agents.peer.load import LoadGauge
 from agents.peer.right_of_way import RightOfWay
-from agents.records import AnyRecord, LogLine, Mishap
-from agents.role import Called, JobDone, Written
 from protocol.relaying.relaying_bus import RelayingBus
 
 if TYPE_CHECKING:
     from agents.peer.live_relay import LiveRelay
-    from agents.peer.recording.recorder import Recorder
     from agents.peer.shell import PeerShell
+    from agents.reporting.recording.recorder import Recorder
     from protocol.buses.bus import BusEvent
     from protocol.buses.inbox import Inbox
 

@@ -14,6 +14,10 @@ from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
+from agents.belief.locating.step_counter import StepCounter
+from agents.core.plug_ins import SensorChoice
+from agents.core.records import LogLine, Mishap
+from agents.core.role import Woken
 from agents.driver import Ranged
 from agents.hardware.address_book import AddressBook
 from agents.hardware.checked_answers import RangeCheckpoint
@@ -21,10 +25,6 @@ from agents.hardware.checked_sensor import CheckedSensor, Readings
 from agents.hardware.troubles import Troubles
 from agents.mission import Mission, brief
 from agents.peer.sensor_loading import build_sensor, load_sensor, offers
-from agents.plug_ins import SensorChoice
-from agents.records import LogLine, Mishap
-from agents.role import Woken
-from agents.sensing.step_counter import StepCounter
 from agents.sensor import SensorTeam
 from agents.slant import horizontal
 from protocol.messages import Point

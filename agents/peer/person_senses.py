@@ -6,31 +6,31 @@ from collections.abc import Callable, Sequence
 from copy import copy
 from typing import Final
 
-from agents.briefing import Briefing, Person
+from agents.belief.locating.announced_place import AnnouncedPlace
+from agents.belief.locating.height import HeightWatch
+from agents.belief.locating.lying_detector import LyingWatch
+from agents.belief.locating.radio_checks import RadioChecks
+from agents.belief.locating.ranging import Ranger
+from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.belief.locating.sighted_set import AgentSight
+from agents.belief.locating.silent_radio import SilentRadio
+from agents.belief.locating.told_ranger import ToldRanger
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.tracking.likely_place import LikelyPlace
+from agents.belief.tracking.reported_tracker import ReportedTracker
+from agents.belief.tracking.tracker import AnnouncedTracker, RangedTracker
+from agents.core.briefing import Briefing, Person
+from agents.core.composite_role import Part
 from agents.estimators.loading import describe_site
 from agents.estimators.plugged_tracker import PluggedTracker
 from agents.mapping.known_bodies import LocatedPerson
 from agents.mapping.map_tables import MapTables
-from agents.mind import Part
-from agents.scene.announced_hazards import AnnouncedHazards
-from agents.scene.hazards import HazardFinder
-from agents.scene.ranged_hazards import RangedHazards
-from agents.sensing.announced_place import AnnouncedPlace
-from agents.sensing.height import HeightWatch
-from agents.sensing.lying_watch import LyingWatch
-from agents.sensing.radio_checks import RadioChecks
-from agents.sensing.ranging import Ranger
-from agents.sensing.shared_estimate import SharedEstimate
-from agents.sensing.sighted_set import AgentSight
-from agents.sensing.silent_radio import SilentRadio
-from agents.sensing.told_ranger import ToldRanger
-from agents.situation.agent_in_view import AgentInView, AnnouncedInView, RangedInView
-from agents.steering.driver_seat import WatchedPerson
-from agents.steering.lookout import PersonLookout
-from agents.team.latest_reports import LatestReports
-from agents.tracking.likely_place import LikelyPlace
-from agents.tracking.reported_tracker import ReportedTracker
-from agents.tracking.tracker import AnnouncedTracker, RangedTracker
+from agents.reporting.agent_in_view import AgentInView, AnnouncedInView, RangedInView
+from agents.robot.perception.announced_hazards import AnnouncedHazards
+from agents.robot.perception.hazards import HazardFinder
+from agents.robot.perception.ranged_hazards import RangedHazards
+from agents.robot.steering.control_step import WatchedPerson
+from agents.robot.steering.person_forecast import PersonLookout
 from protocol.messages import Point
 
 FRESH_S: Final = 1.5

@@ -20,8 +20,8 @@ from typing import Annotated, Final
 
 import msgspec
 
+from agents.belief.locating.step_counter import StepCounter
 from agents.mission import Mission
-from agents.sensing.step_counter import StepCounter
 from estimation.steps.step import MotionReading, Strides
 
 MOST_READINGS: Final = 200

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from agents.briefing import Briefing
-from agents.leading.planner.team_planner import TeamPlanner
+from agents.core.briefing import Briefing
+from agents.leader.planner.team_planner import TeamPlanner
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.roadmap import Roadmap
 from planning.world.world import World

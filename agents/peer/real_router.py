@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from agents.driver import DiscDriver
-from agents.mind import Mind
+from agents.belief.team.router import router_parts
+from agents.belief.team.sensor_health import SensorHealth
+from agents.core.composite_role import Mind
 from agents.mission import Mission, brief
 from agents.peer.peer_sensors import PeerSensors
-from agents.team.router import router_parts
-from agents.team.sensor_health import SensorHealth
+from agents.simulated.bodies.disc import DiscDriver
 
 
 def compose_router(mission: Mission, name: str, sensors: PeerSensors | None, now_s: float) -> tuple[Mind, DiscDriver]:

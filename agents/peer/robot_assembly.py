@@ -4,18 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping
 
-from agents.briefing import Briefing
+from agents.belief.links.silences import Silences
+from agents.belief.team.direction import Direction
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.standing_orders import StandingOrders
+from agents.core.briefing import Briefing
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.surveyor import Surveyor
 from agents.mapping.team_map import TeamMap
 from agents.peer.person_senses import PersonSenses
-from agents.steering.driver_seat import DriverSeat, WatchedPerson
-from agents.steering.held_ground import HeldGround
-from agents.steering.steered_robot import SteeredRobot
-from agents.team.direction import Direction
-from agents.team.latest_reports import LatestReports
-from agents.team.silences import Silences
-from agents.team.standing_orders import StandingOrders
+from agents.robot.steering.control_step import DriverSeat, WatchedPerson
+from agents.robot.steering.held_ground import HeldGround
+from agents.robot.steering.steered_robot import SteeredRobot
 from planning.links.link_model import LinkModel
 from protocol.messages import MapObservation, Router
 

@@ -7,8 +7,8 @@ from typing import Final
 
 import numpy as np
 
-from agents.hardware.scanned import Scanned
-from agents.records import Echoes
+from agents.core.records import Echoes
+from agents.core.scanned import Scanned
 
 PERIOD_S: Final = 0.5
 MOST_POINTS: Final = 120

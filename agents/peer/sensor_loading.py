@@ -6,15 +6,15 @@ import inspect
 from collections.abc import Callable, Mapping
 from typing import Any, Final
 
+from agents.core.plug_ins import SensorChoice, Socket, UnfitPlugIn
 from agents.hardware.loading import check_arguments
-from agents.plug_ins import SensorChoice, Socket, UnfitPlugIn
+from agents.hardware.uwb.kits import KITS
 from agents.sensor import Sensor, SensorTeam
-from agents.uwb.kits import KITS
 
 SENSORS: Final[Mapping[str, str]] = {
-    "wifi": "agents.linux.wifi:WifiSignals",
-    "batman": "agents.linux.batman:BatmanNeighbours",
-    "barometer": "agents.linux.barometer:IioBarometer",
+    "wifi": "agents.hardware.linux.wifi:WifiSignals",
+    "batman": "agents.hardware.linux.batman:BatmanNeighbours",
+    "barometer": "agents.hardware.linux.barometer:IioBarometer",
 }
 """The sensors that come with Sightline, by their short names. The ranging kits are built-in sensors too."""
 
@@ -29,7 +29,7 @@ MEASURES: Final = ("ranges", "signal_strengths", "neighbours", "air_pressure", "
 def load_sensor(choice: SensorChoice) -> type[Any]:
     """Import the class of a sensor. Raises UnfitPlugIn if that fails, or if the class measures nothing."""
     if choice.driver in KITS:
-        from agents.uwb.kit_sensors import sensor_of  # loads the library for serial ports
+        from agents.hardware.uwb.kit_sensors import sensor_of  # loads the library for serial ports
 
         return sensor_of(KITS[choice.driver])
     made = SOCKET.load(choice.driver, choice.folder, ())

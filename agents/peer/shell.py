@@ -1,7 +1,7 @@
 """Connects a role with its surroundings: decodes messages and carries out effects. It survives faults in either step.
 
-The surroundings (:mod:`agents.runtime`, ``launcher.simulate.virtual_team``) own time, threads and the bus. They call
-:meth:`PeerShell.start` once. Then they call the following methods, all from one thread:
+The surroundings (:mod:`agents.peer.runtime`, ``launcher.simulate.virtual_team``) own time, threads and the bus. They
+call :meth:`PeerShell.start` once. Then they call the following methods, all from one thread:
 
 - :meth:`~PeerShell.take` for every event of the bus,
 - :meth:`~PeerShell.finish` for every computation that has ended,
@@ -19,24 +19,8 @@ from typing import Final, Literal, TypeAlias, TypeVar
 
 from msgspec import structs
 
-from agents.driver import (
-    BumpingDriver,
-    DroppingDriver,
-    FallibleDriver,
-    MeasuringDriver,
-    RidingBody,
-    RobotDriver,
-    SensingDriver,
-    TurningBody,
-    VelocityDriver,
-    WayDriver,
-)
-from agents.hardware.simulated_battery import SimulatedBattery
-from agents.peer.bump_watch import BumpWatch
-from agents.peer.peer_sensors import PeerSensors
-from agents.peer.scan_thinning import ScanThinning
-from agents.records import AnyRecord, Bump, JobFailure, LogLine, Stepped, Told, Track
-from agents.role import (
+from agents.core.records import AnyRecord, Bump, JobFailure, LogLine, Stepped, Told, Track
+from agents.core.role import (
     RETRY_S,
     Called,
     Compute,
@@ -57,6 +41,22 @@ from agents.role import (
     Woken,
     Written,
 )
+from agents.driver import (
+    BumpingDriver,
+    DroppingDriver,
+    FallibleDriver,
+    MeasuringDriver,
+    RidingBody,
+    RobotDriver,
+    SensingDriver,
+    TurningBody,
+    VelocityDriver,
+    WayDriver,
+)
+from agents.peer.bump_watch import BumpWatch
+from agents.peer.peer_sensors import PeerSensors
+from agents.peer.scan_thinning import ScanThinning
+from agents.simulated.bodies.battery import SimulatedBattery
 from agents.user_logs import stamp_thread
 from planning.building import Building
 from protocol.buses.bus import Bus, BusEvent, PeerAppeared, PeerVanished, Received, Refused

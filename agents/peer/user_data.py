@@ -8,15 +8,15 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from agents.belief.links.data_routes import DataRoutes, describe_arrival, describe_taken
+from agents.core.records import AnyRecord
 from agents.mission import Mission
-from agents.records import AnyRecord
-from agents.team.data_routes import DataRoutes, describe_arrival, describe_taken
 from protocol.buses.data_bus import DataBus
 from protocol.carrying.carrier import Arrival, MaydayTaken
 
 if TYPE_CHECKING:
+    from agents.core.role import Role
     from agents.peer.live_relay import LiveRelay
-    from agents.role import Role
     from protocol.buses.link_faults import LinkFilter
     from protocol.buses.zenoh_bus import ZenohBus
     from protocol.credentials.identity import Identity

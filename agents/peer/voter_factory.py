@@ -8,65 +8,65 @@ from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, NamedTuple
 
-from agents.briefing import Briefing
-from agents.leading.batteries.battery_watch import BatteryWatch
-from agents.leading.batteries.relief_desk import ReliefDesk
-from agents.leading.ground_desk import GroundDesk
-from agents.leading.leadership import Leadership, Steering
-from agents.leading.mayday_relay import MaydayRelay
-from agents.leading.part_desk import PartDesk
-from agents.leading.radio_choice import RadioChoice
-from agents.leading.radio_survey import RadioSurvey
-from agents.leading.request_maker import RequestMaker
-from agents.leading.term_of_office import TermOfOffice
+from agents.belief.links.carried_routers import CarriedRouters
+from agents.belief.links.data_routes import DataRoutes
+from agents.belief.links.known_radio import KnownRadio
+from agents.belief.links.link_failure import locate_particles
+from agents.belief.links.link_margins import Margins
+from agents.belief.links.link_meter import LinkMeter
+from agents.belief.links.link_monitor import LinkWatch
+from agents.belief.links.margin_monitor import STEADY_S, MarginWatch
+from agents.belief.links.probes import Probes
+from agents.belief.links.silences import Silences
+from agents.belief.links.team_links import TeamLinks
+from agents.belief.locating.ranging import Ranger
+from agents.belief.team.base_station import BaseStation
+from agents.belief.team.close_peers import ClosePeers
+from agents.belief.team.direction import Direction
+from agents.belief.team.direction_log import DirectionLog
+from agents.belief.team.election import Allegiance
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.sensor_health import SensorHealth
+from agents.belief.team.standing_orders import StandingOrders
+from agents.belief.team.surroundings import Surroundings
+from agents.belief.team.topology import TeamTree
+from agents.belief.tracking.attendance import Attendance
+from agents.belief.tracking.crew_tracker import CrewTracker
+from agents.belief.tracking.heard_signals import HeardSignals
+from agents.belief.tracking.tracker import RangedTracker
+from agents.core.briefing import Briefing
+from agents.core.composite_role import Part
+from agents.leader.advice.advisor import Advisor
+from agents.leader.batteries.battery_monitor import BatteryWatch
+from agents.leader.batteries.relief import ReliefDesk
+from agents.leader.leadership import Leadership, Steering
+from agents.leader.mayday_relay import MaydayRelay
+from agents.leader.radio_choice import RadioChoice
+from agents.leader.radio_survey import RadioSurvey
+from agents.leader.request_maker import RequestMaker
+from agents.leader.reservations.granting import GroundDesk
+from agents.leader.reservations.partition_granting import PartDesk
+from agents.leader.term import TermOfOffice
 from agents.mapping.map_maker import MapMaker
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.part_map import PartMap
 from agents.mapping.surveyor import Surveyor
 from agents.mapping.team_map import TeamMap
-from agents.mind import Part
-from agents.orders.ledger_keeper import LedgerKeeper
-from agents.orders.order_clerk import OrderClerk
-from agents.orders.person_locator import PersonLocator
+from agents.peer.orders.ledger_sync import LedgerKeeper
+from agents.peer.orders.order_handler import OrderClerk
+from agents.peer.orders.person_locator import PersonLocator
 from agents.peer.person_senses import PersonSenses
 from agents.peer.planners import planner_for
 from agents.peer.robot_assembly import build_steered_robot
 from agents.policies.roadmap import Roadmap
-from agents.sensing.ranging import Ranger
-from agents.situation.advice.advisor import Advisor
-from agents.situation.gap_watch import GapWatch
-from agents.situation.open_calls import OpenCalls
-from agents.situation.router_contact import RouterContact
-from agents.situation.situation_reports import SituationReports
-from agents.steering.driver_seat import WatchedPerson
-from agents.steering.held_ground import HeldGround
-from agents.steering.node_dropper import NodeDropper
-from agents.steering.steered_robot import SteeredRobot
-from agents.team.allegiance import Allegiance
-from agents.team.base_station import BaseStation
-from agents.team.carried_routers import CarriedRouters
-from agents.team.close_peers import ClosePeers
-from agents.team.data_routes import DataRoutes
-from agents.team.direction import Direction
-from agents.team.direction_log import DirectionLog
-from agents.team.known_radio import KnownRadio
-from agents.team.latest_reports import LatestReports
-from agents.team.link_failure import locate_particles
-from agents.team.link_margins import Margins
-from agents.team.link_meter import LinkMeter
-from agents.team.link_watch import LinkWatch
-from agents.team.margin_watch import STEADY_S, MarginWatch
-from agents.team.probes import Probes
-from agents.team.sensor_health import SensorHealth
-from agents.team.silences import Silences
-from agents.team.standing_orders import StandingOrders
-from agents.team.surroundings import Surroundings
-from agents.team.team_links import TeamLinks
-from agents.team.topology import TeamTree
-from agents.tracking.attendance import Attendance
-from agents.tracking.crew_tracker import CrewTracker
-from agents.tracking.heard_signals import HeardSignals
-from agents.tracking.tracker import RangedTracker
+from agents.reporting.gap_monitor import GapWatch
+from agents.reporting.open_calls import OpenCalls
+from agents.reporting.router_contact import RouterContact
+from agents.reporting.situation_reports import SituationReports
+from agents.robot.steering.control_step import WatchedPerson
+from agents.robot.steering.held_ground import HeldGround
+from agents.robot.steering.node_dropper import NodeDropper
+from agents.robot.steering.steered_robot import SteeredRobot
 from planning.links.link_model import LinkModel
 from protocol.messages import GroundReport, Instruction, MapObservation, Point
 from protocol.orders.notary import NO_RUN, Notary

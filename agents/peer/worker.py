@@ -9,9 +9,9 @@ from collections.abc import Callable
 from queue import SimpleQueue
 from typing import Final, NoReturn
 
+from agents.core.records import LogLine
+from agents.core.role import Compute, JobDone
 from agents.peer.right_of_way import RightOfWay
-from agents.records import LogLine
-from agents.role import Compute, JobDone
 from agents.user_logs import stamp_thread
 
 GIVE_UP: Final = signal.Signals.SIGRTMAX
@@ -100,7 +100,7 @@ class Worker:
             patience *= 2
             text = f"the job '{running.job}' has run for {checks * LOOK_S:g} s, and this peer's other jobs wait for it"
             self._record(self._now(), LogLine(level="warning", text=text))
-            from agents.leading.leadership import PLANNING  # imported late, because a router has no jobs
+            from agents.leader.leadership import PLANNING  # imported late, because a router has no jobs
 
             if running.job == PLANNING and (main := threading.main_thread().ident) is not None:
                 self._overdue = running

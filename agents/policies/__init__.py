@@ -1,6 +1,7 @@
-"""The policies: the rules by which a leader decides where each robot stands.
+"""What does a policy get, and what does it return? A policy decides where each robot stands.
 
 Start with :mod:`agents.policies.policy`. This package exports all names that you need to write a policy of your own.
+The default policy is in :mod:`agents.leader.foresight`.
 """
 
 from agents.policies.abilities import Abilities

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from agents.tracking.constants import SEARCH
+from agents.belief.tracking.constants import SEARCH
 
 
 @dataclass(frozen=True, kw_only=True)

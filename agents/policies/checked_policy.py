@@ -7,10 +7,10 @@ from collections.abc import Callable, Mapping
 from copy import deepcopy
 from typing import TYPE_CHECKING, Any, Final, TypeVar
 
-from agents.blame import PolicyEnded, locate, name_policy
-from agents.call_board import GivenUp, calling, give_up
-from agents.interrupts import Overdue, time_limit
-from agents.mission_seed import SeededRun, present_run
+from agents.core.call_status import GivenUp, calling, give_up
+from agents.core.interrupts import Overdue, time_limit
+from agents.core.mission_seed import SeededRun, present_run
+from agents.core.user_tracebacks import PolicyEnded, locate, name_policy
 from agents.policies.loading import stated_abilities
 
 if TYPE_CHECKING:

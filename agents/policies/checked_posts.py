@@ -10,12 +10,12 @@ from itertools import islice, pairwise, takewhile
 import numpy as np
 import shapely
 
-from agents.blame import FailedPolicy, locate, name_policy
+from agents.core.user_tracebacks import FailedPolicy, locate, name_policy
+from agents.core.wording import describe_place
 from agents.policies.checked_policy import CheckedPolicy
 from agents.policies.policy import Policy
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Posts, Situation
-from agents.wording import describe_place
 from planning.trees.deployment import NO_CHAIN
 from protocol.messages import ChainReason, Placement, Plan, Point
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Final, TypeAlias
 
-from agents.briefing import Team
+from agents.core.briefing import Team
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import widen
 from planning.world.door_radii import SAME_M

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any, Final
 
-from agents.briefing import PlanningChoices
-from agents.plug_ins import FORESIGHT, PolicyChoice, Socket, UnfitPlugIn
+from agents.core.briefing import PlanningChoices
+from agents.core.plug_ins import FORESIGHT, PolicyChoice, Socket, UnfitPlugIn
 from agents.policies.abilities import Abilities
 
 SOCKET: Final = Socket(
@@ -20,7 +20,7 @@ SOCKET: Final = Socket(
 """Loads policies: the built-in ones by their short names, and others as ``module:Class``."""
 
 
-DEFAULT: Final = "agents.policies.foresight.foresight:Foresight"
+DEFAULT: Final = "agents.leader.foresight.foresight:Foresight"
 """The class that the name ``foresight`` stands for."""
 
 WHOLE_DEPLOYMENTS: Final = "agents.thesis.deployments.policy:WholeDeployments"

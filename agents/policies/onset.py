@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 
 from msgspec import structs
 
-from agents.team.motion_message import end_stage
-from agents.wording import describe_place
+from agents.belief.team.motion_message import end_stage
+from agents.core.wording import describe_place
 from protocol.messages import MemberWay, OrderedMotion, Point
 
 SAME_PLACE_M = 1e-9

@@ -1,15 +1,15 @@
 """The interface of a policy: it receives the state of the team, and returns a goal for each robot.
 
 Sightline does the rest. It turns the goals into a plan. Each robot drives to its goal within an area that is reserved
-for it (:mod:`agents.steering`). Alternatively, the team drives in stages that are certified to be free of collisions.
-So no policy can make robots collide.
+for it (:mod:`agents.robot.steering`). Alternatively, the team drives in stages that are certified to be free of
+collisions. So no policy can make robots collide.
 """
 
 from __future__ import annotations
 
 from typing import Protocol
 
-from agents.plug_ins import PolicyChoice, is_users
+from agents.core.plug_ins import PolicyChoice, is_users
 from agents.policies.checked_policy import CheckedPolicy
 from agents.policies.loading import check_policy
 from agents.policies.site import Site

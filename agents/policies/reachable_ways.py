@@ -17,12 +17,12 @@ from typing import Final
 import numpy as np
 from msgspec import structs
 
+from agents.belief.locating.target_set import TargetSet
+from agents.belief.tracking.constants import SEARCH
+from agents.belief.tracking.samples import sample, spread, thin
+from agents.belief.tracking.search_map import SearchMap, SearchMaps, middle_of
 from agents.policies import constants
 from agents.policies.whereabouts import Aim, Whereabouts
-from agents.sensing.target_set import TargetSet
-from agents.tracking.constants import SEARCH
-from agents.tracking.samples import sample, spread, thin
-from agents.tracking.search_map import SearchMap, SearchMaps, middle_of
 from planning.arrays import Floats, Ints
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
@@ -43,7 +43,7 @@ class ReachableWays:
         speed_m_s: the person's greatest speed.
         sight: the map in which robots see the person, or the link model on it.
         home: the position assumed for the person before the first range, so that the robots wait there.
-        table: the result of :func:`agents.tracking.samples.spread`, if it is known.
+        table: the result of :func:`agents.belief.tracking.samples.spread`, if it is known.
     """
 
     def __init__(
@@ -84,11 +84,11 @@ class ReachableWays:
         return self._nodes
 
     def chances(self, known: SearchMap, now_s: float) -> Floats:
-        """See :meth:`agents.tracking.search_map.SearchMaps.chances`."""
+        """See :meth:`agents.belief.tracking.search_map.SearchMaps.chances`."""
         return self.search_maps.chances(known, now_s)
 
     def likely(self, target: TargetSet, seeing: Floats, silent: Floats) -> TargetSet:
-        """See :meth:`agents.tracking.search_map.SearchMaps.likely`."""
+        """See :meth:`agents.belief.tracking.search_map.SearchMaps.likely`."""
         return self.search_maps.likely(target, seeing, silent)
 
     def whereabouts(

@@ -8,17 +8,17 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any, Literal
 
-from agents.briefing import RobotTraits
+from agents.belief.links.link_belief import LinkBelief
+from agents.belief.links.link_margins import Margins
+from agents.belief.links.silences import Unheard
+from agents.belief.tracking.constants import SEARCH
+from agents.belief.tracking.search_map import SearchMap
+from agents.belief.tracking.target import Target
+from agents.core.briefing import RobotTraits
 from agents.policies.assignment import Assignment, rebuild
 from agents.policies.onset import Onset
 from agents.policies.robot_modes import Mode, Transition
 from agents.policies.whereabouts import Aim
-from agents.team.link_belief import LinkBelief
-from agents.team.link_margins import Margins
-from agents.team.silences import Unheard
-from agents.tracking.constants import SEARCH
-from agents.tracking.search_map import SearchMap
-from agents.tracking.target import Target
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
@@ -27,7 +27,7 @@ from protocol.messages import Capsule, Gap, Offer, Plan, Point, RobotTask
 
 @dataclass(frozen=True)
 class Rung:
-    """The recovery step that a group of cut-off robots has reached (:mod:`agents.leading.planner.ladder`)."""
+    """The recovery step that a group of cut-off robots has reached (:mod:`agents.leader.planner.ladder`)."""
 
     name: Literal["mending", "returning", "going_home", "failed"]
     robot: str = ""
@@ -46,7 +46,7 @@ class Rung:
 
 @dataclass(frozen=True)
 class DoorTimer:
-    """When a shut door may be checked (:mod:`agents.leading.planner.door_check`)."""
+    """When a shut door may be checked (:mod:`agents.leader.planner.door_check`)."""
 
     middle: Point
     """The middle of the door; metres, map frame."""
@@ -82,9 +82,9 @@ class PlanMemory:
     """Person → the last mission time at which a measured radio route led to them."""
     of_posts: object = None
     """The memory of the last plan in which all robots took posts, and none followed the person
-    (:mod:`agents.policies.covering.memory`)."""
+    (:mod:`agents.leader.covering.memory`)."""
     posts_until_s: float = -math.inf
-    """The mission time until which the robots take posts (:mod:`agents.leading.planner.who_plans`)."""
+    """The mission time until which the robots take posts (:mod:`agents.leader.planner.who_plans`)."""
     held_s: float = math.inf
     """The mission time since which the leash has held the escort far from the person; inf if it does not."""
     posts_why: Transition = Transition.POSTS_KEPT

@@ -13,8 +13,10 @@ from typing import Final, Literal
 import numpy as np
 from numpy.typing import ArrayLike
 
-from agents.briefing import Briefing, RobotTraits
-from agents.optional_planners import OPTIONAL_PLANNERS
+from agents.belief.tracking.samples import spread
+from agents.belief.tracking.search_map import SearchMaps
+from agents.core.briefing import Briefing, RobotTraits
+from agents.core.optional_planners import OPTIONAL_PLANNERS
 from agents.policies.abilities import Abilities
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.constants import DEPLOYMENTS
@@ -22,9 +24,7 @@ from agents.policies.fleet import Fleet, alike, each_its_own
 from agents.policies.loading import DEFAULT, abilities_of, policy_of
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
-from agents.scene.body import SteeredBody
-from agents.tracking.samples import spread
-from agents.tracking.search_map import SearchMaps
+from agents.robot.perception.body import SteeredBody
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
@@ -133,7 +133,7 @@ class Roadmap:
         return policy_of(self.briefing.planning).policy == DEFAULT
 
     def runs(self, planner: str) -> bool:
-        """Whether one of the leader's planners or passes is enabled (:mod:`agents.optional_planners`)."""
+        """Whether one of the leader's planners or passes is enabled (:mod:`agents.core.optional_planners`)."""
         return planner not in OPTIONAL_PLANNERS or planner not in self.briefing.planning.without
 
     def park(self, robot: str, position: Point) -> Point:

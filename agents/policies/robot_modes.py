@@ -1,7 +1,7 @@
 """The modes of a robot as its leader sees them, and the one table of their transitions and timers.
 
 A row gives the mode that follows from a condition, and the ``source`` and ``reason`` that the robot's task then has.
-:data:`agents.leading.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.
+:data:`agents.leader.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.
 ``make docs`` makes the manual's tables from that list and from this table.
 
 A team that cannot spare an escort takes posts that cover the floor. In this module, a route is one of radio links.
@@ -12,7 +12,7 @@ from __future__ import annotations
 from enum import Enum
 from typing import Any, Final, NamedTuple, Self
 
-from agents.tracking.constants import SEARCH
+from agents.belief.tracking.constants import SEARCH
 
 LISTENS_S: Final = 2.0
 """Time for which a robot that has driven back listens for the base station."""

@@ -2,7 +2,7 @@
 
 A chain finds a person who is just round the next corner. Farther away, only its last robot could find them, and slowly.
 So the robots leave the chain and spread out. Each robot goes to a placement (a candidate position) that it reaches
-soon, and from which it sees much of the search map (:mod:`agents.tracking.search_map`):
+soon, and from which it sees much of the search map (:mod:`agents.belief.tracking.search_map`):
 
     gain(placement) = probability that the person is in sight of it, and of no goal that is chosen already
     value(robot, placement) = gain(placement) · exp(-driving time / SEARCH.patience_s)
@@ -23,8 +23,8 @@ from functools import cached_property
 
 import numpy as np
 
+from agents.belief.tracking.constants import SEARCH
 from agents.policies.fleet import Fleet
-from agents.tracking.constants import SEARCH
 from planning.arrays import Bools, Floats, Ints
 from planning.environment import Environment
 from planning.links.link_model import LinkModel

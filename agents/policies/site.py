@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 from numpy.typing import ArrayLike
 
-from agents.mission_seed import present_run
+from agents.core.mission_seed import present_run
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.roadmap import Roadmap
 from agents.policies.routed_chain import RoutedChain

@@ -1,1 +1,1 @@
-"""Connects robots and programs that use ROS 2: drivers, both middlewares, and the topics for RViz."""
+"""How are robots and programs with ROS 2 reached? This folder has drivers, both middlewares, and topics for RViz."""

@@ -13,8 +13,8 @@ from typing import Any, Final
 
 import numpy as np
 
+from agents.core.frames import SAME_FRAME, Place, composed, inverted
 from agents.driver import Pose
-from agents.hardware.frames import SAME_FRAME, Place, composed, inverted
 from agents.hardware.pose_order import is_overtaken
 from planning.arrays import Floats
 

@@ -8,9 +8,9 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any, Final, Protocol
 
+from agents.core.wheel_limits import WheelLimits
 from agents.driver import Pose
 from agents.hardware.path_control import REST, Wheels, foresee, steer
-from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.messages import message
 from agents.ros2.middleware import Node
 from agents.ros2.twists import CommandHeader

@@ -20,9 +20,9 @@ from typing import Any, Final, NamedTuple
 import numpy as np
 from scipy.spatial import KDTree
 
+from agents.core.frames import Place, carried, composed
+from agents.core.scanned import AT_REACH
 from agents.driver import Pose, Scan
-from agents.hardware.frames import Place, carried, composed
-from agents.hardware.scanned import AT_REACH
 from agents.ros2.body_place import FITS_S, BodyPlace, stamp_of
 from planning.arrays import Floats
 

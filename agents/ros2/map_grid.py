@@ -9,8 +9,8 @@ from typing import Any, Final
 import numpy as np
 import shapely
 
+from agents.reporting.shown_floor import ShownFloor
 from agents.ros2.messages import message
-from agents.situation.shown_floor import ShownFloor
 from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
 from planning.map_files import grid_writer

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 from typing import Any, Final, TypeAlias
 
+from agents.reporting.person_place import place_at
 from agents.ros2.messages import message
-from agents.situation.person_place import place_at
 from planning.building import Building
 from planning.footprint import Footprint, outline_at
 from planning.space import Space

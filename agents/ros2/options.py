@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from importlib import import_module
 from typing import ClassVar, Final
 
+from agents.core.plug_ins import EXTRAS
+from agents.core.wheel_limits import WheelLimits
 from agents.hardware.profiles import ROS_TIMEOUT_S
-from agents.hardware.wheel_limits import WheelLimits
-from agents.plug_ins import EXTRAS
 from agents.ros2.middleware import LOOPBACK
 from agents.ros2.ranging.topics import range_topics
 

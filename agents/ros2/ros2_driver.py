@@ -8,11 +8,11 @@ import time
 from collections.abc import Sequence
 from typing import Any, Final
 
+from agents.core.frames import Place
+from agents.core.wheel_limits import WheelLimits
 from agents.driver import Battery, Driver, Pose, Ranged, Scan
-from agents.hardware.frames import Place
 from agents.hardware.path_control import Wheels
 from agents.hardware.simulator_clock import SimulatorClock
-from agents.hardware.wheel_limits import WheelLimits
 from agents.ros2.battery_state import battery_of
 from agents.ros2.bumpers import Bumpers
 from agents.ros2.commands import TICK_S, Commands, VelocityCommands, WayCommands

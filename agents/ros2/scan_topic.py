@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from agents.core.frames import Place
 from agents.driver import Scan
-from agents.hardware.frames import Place
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import Locator
 from agents.ros2.middleware import Node

@@ -12,7 +12,7 @@ from __future__ import annotations
 import math
 from typing import Final
 
-from agents.hardware.frames import Place
+from agents.core.frames import Place
 from agents.hardware.path_control import REST, Wheels
 from agents.ros2.middleware import Node, Receiver
 from agents.ros2.takeover import TakeoverWatch

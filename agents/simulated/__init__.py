@@ -1,4 +1,4 @@
-"""The ground truth of a simulation: floor, bodies, people and radios. No component of a voter's role can read it.
+"""What does only a simulation have? Its ground truth: floor, bodies, people and radios.
 
-Start with :mod:`agents.simulated.ground_truth`.
+No component of a voter's role can read it. Start with :mod:`agents.simulated.ground_truth`.
 """

@@ -6,7 +6,7 @@ import math
 from random import Random
 from typing import Final
 
-from agents.sensing.height import PA_PER_M
+from agents.belief.locating.height import PA_PER_M
 from planning.building import Building
 from protocol.messages import Point
 

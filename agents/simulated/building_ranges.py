@@ -21,7 +21,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.briefing import Tag
+from agents.core.briefing import Tag
 from planning.radio.shadowing import CORRELATED_M, Shadowing
 from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point

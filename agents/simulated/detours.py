@@ -8,8 +8,8 @@ from typing import Final
 
 import shapely
 
+from agents.core.role import Effect, Event, Heard, Woken
 from agents.driver import CLEARANCE_M
-from agents.role import Effect, Event, Heard, Woken
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.person.behaviour import Script
 from agents.simulated.person.passing import Passing

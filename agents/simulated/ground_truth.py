@@ -9,52 +9,53 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from agents.briefing import Briefing, Person, Team
-from agents.driver import CLEARANCE_M, DiscDriver
-from agents.hardware.differential import DifferentialDriver
-from agents.hardware.localisation import Localisation
-from agents.hardware.simulated_scanner import SimulatedScanner
-from agents.hardware.simulator_body import SimulatorBody
-from agents.mind import Part
+from agents.belief.links.link_meter import LinkMeter
+from agents.belief.locating.height import Barometer
+from agents.belief.locating.ranging import Ranger
+from agents.belief.locating.step_reporter import StepReporter
+from agents.belief.locating.tag_side import TagSide
+from agents.core.advice_text import REACTS_S, Counsel
+from agents.core.briefing import Briefing, Person, Team
+from agents.core.composite_role import Part
+from agents.core.postures import TrailingBody
+from agents.core.scanner_limits import BUILT_IN_SCANNER
+from agents.driver import CLEARANCE_M
+from agents.hardware.uwb.kit import Role
 from agents.mission import Mission, PersonTraits, Replay, brief
-from agents.scanner_limits import BUILT_IN_SCANNER
-from agents.sensing.height import Barometer
-from agents.sensing.ranging import Ranger
-from agents.sensing.step_reporter import StepReporter
-from agents.sensing.tag_side import TagSide
 from agents.simulated.barometers import SimulatedBarometer
+from agents.simulated.bodies.differential import DifferentialDriver
+from agents.simulated.bodies.disc import DiscDriver
+from agents.simulated.bodies.hull import Hull
+from agents.simulated.bodies.hull_bumper import HullBumper
+from agents.simulated.bodies.localisation import Localisation
+from agents.simulated.bodies.scanner import SimulatedScanner
+from agents.simulated.bodies.scanner_ranges import find_ranges
+from agents.simulated.bodies.simulator_body import SimulatorBody
+from agents.simulated.bodies.thing_bumper import ThingBumper
 from agents.simulated.bystanders import Bystander, bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.detours import Detours, ReachableGoals
-from agents.simulated.hull import Hull
-from agents.simulated.hull_bumper import HullBumper
 from agents.simulated.kits.played_kit import PlayedKit
 from agents.simulated.legs import Legs
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.heeding import ROBOT_REACTS_S, Heeding
 from agents.simulated.person.passing import Passing
 from agents.simulated.person.phone import SimulatedPhone
-from agents.simulated.person.postures import TrailingBody
 from agents.simulated.person.remarks import Remarks
 from agents.simulated.person.replayed_agent import ReplayedAgent
 from agents.simulated.person.router_errand import RouterErrand
 from agents.simulated.person.tracked_agent import TrackedAgent
 from agents.simulated.person_ranges import PersonRanges
 from agents.simulated.physics import Physics
-from agents.simulated.scanner_ranges import find_ranges
 from agents.simulated.scenery import BYSTANDER_RADIUS_M, NO_SCENERY, Scenery
 from agents.simulated.signal_strengths import SignalStrengths
 from agents.simulated.stage import Stage
 from agents.simulated.tag_readings import TagReadings
 from agents.simulated.teammate_answers import TeammateAnswers
 from agents.simulated.teammate_ranges import TeammateRanges
-from agents.simulated.thing_bumper import ThingBumper
 from agents.simulated.transponder import Transponder
 from agents.simulated.visit import Visit, is_there
 from agents.simulator import SimulatedDisc, SimulatorSetup
-from agents.situation.advice.advice_words import REACTS_S, Counsel
-from agents.team.link_meter import LinkMeter
-from agents.uwb.kit import Role
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.radio.coverage import Coverage

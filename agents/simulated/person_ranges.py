@@ -5,9 +5,9 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable
 
-from agents.rhythm import EARLY_S
-from agents.role import Effect, Event, Woken
-from agents.sensing.ranging import Ranger
+from agents.belief.locating.ranging import Ranger
+from agents.core.periodic import EARLY_S
+from agents.core.role import Effect, Event, Woken
 from agents.simulated.transponder import Transponder
 from protocol.keys import AGENT
 from protocol.messages import Point

@@ -10,9 +10,9 @@ from typing import TypeVar
 
 import numpy as np
 
-from agents.hardware.simulated_scanner import RAYS, REACH_M
-from agents.hardware.simulator_body import SimulatorBody
-from agents.hardware.wheel_limits import TICK_S
+from agents.core.wheel_limits import TICK_S
+from agents.simulated.bodies.scanner import RAYS, REACH_M
+from agents.simulated.bodies.simulator_body import SimulatorBody
 from agents.simulated.scenery import SimulatorChoice
 from agents.simulator import METHODS, SIMULATORS, THING, WALL, Simulator, SimulatorSetup, Testimony, Touch
 from planning.arrays import Floats
@@ -74,7 +74,7 @@ class Physics:
             body.moved(*poses[robot], now_s, is_touching=robot in touching)
 
     def scan(self, robot: str, _place: Point, first_rad: float, _now_s: float, reach_m: float = REACH_M) -> Floats:
-        """The true ranges of a robot's scanner, as a :data:`~agents.hardware.simulated_scanner.RayCast` gives them."""
+        """The true ranges of a robot's scanner, as a :data:`~agents.simulated.bodies.scanner.RayCast` gives them."""
 
         def ranges_m() -> Floats:
             found = np.array(self._simulator.scan(robot, first_rad, RAYS, reach_m), dtype=np.float64)

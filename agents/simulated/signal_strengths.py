@@ -9,11 +9,11 @@ from typing import Final
 
 import numpy as np
 
-from agents.rhythm import Rhythm
-from agents.role import Effect, Event, Woken
+from agents.belief.links.link_meter import LinkMeter
+from agents.core.periodic import Rhythm
+from agents.core.role import Effect, Event, Woken
 from agents.simulated.changing_floor import ChangingFloor
 from agents.simulated.stage import Stage
-from agents.team.link_meter import LinkMeter
 from planning.radio.coverage import Coverage
 from planning.radio.facing import Facing
 from protocol.messages import Point

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 
-from agents.briefing import Briefing
-from agents.rhythm import Rhythm
-from agents.role import Effect, Event, Heard, Ranged, Woken
-from agents.sensing.ranging import AHEAD
-from agents.sensing.tag_side import TagSide
+from agents.belief.locating.ranging import AHEAD
+from agents.belief.locating.tag_side import TagSide
+from agents.core.briefing import Briefing
+from agents.core.periodic import Rhythm
+from agents.core.role import Effect, Event, Heard, Ranged, Woken
 from agents.simulated.transponder import Transponder
 from agents.slant import USUAL_ANTENNA_M, LevelRange, horizontal
 from protocol.messages import Point, State

@@ -5,12 +5,12 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Iterable
 
-from agents.briefing import Ranging, Team
-from agents.rhythm import Rhythm
-from agents.role import Effect, Event, Woken
-from agents.sensing.ranging import AHEAD
+from agents.belief.links.link_meter import LinkMeter
+from agents.belief.locating.ranging import AHEAD
+from agents.core.briefing import Ranging, Team
+from agents.core.periodic import Rhythm
+from agents.core.role import Effect, Event, Woken
 from agents.simulated.transponder import Transponder
-from agents.team.link_meter import LinkMeter
 from protocol.messages import State
 
 

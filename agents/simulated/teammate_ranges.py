@@ -5,8 +5,8 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable
 
-from agents.role import Effect, Event, Woken
-from agents.sensing.ranging import Ranger
+from agents.belief.locating.ranging import Ranger
+from agents.core.role import Effect, Event, Woken
 from agents.simulated.transponder import Transponder
 
 

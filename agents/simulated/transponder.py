@@ -1,4 +1,4 @@
-"""The simulated radio that answers range requests (:mod:`agents.sensing.ranging`)."""
+"""The simulated radio that answers range requests (:mod:`agents.belief.locating.ranging`)."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from typing import Final
 
 import numpy as np
 
+from agents.core.postures import tag_height_m
+from agents.core.role import Effect, Event, Heard, Publish, Woken
 from agents.mission import Mission
-from agents.role import Effect, Event, Heard, Publish, Woken
 from agents.simulated.building_ranges import BuildingRanges
-from agents.simulated.person.postures import tag_height_m
 from agents.slant import USUAL_ANTENNA_M
 from planning.environment import Environment
 from planning.environment.walls_crossed import trace_links

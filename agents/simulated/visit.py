@@ -6,11 +6,11 @@ import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Final
 
-from agents.briefing import Person, Rates, Team
-from agents.mind import Part
-from agents.records import Attended
-from agents.rhythm import Rhythm
-from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
+from agents.core.briefing import Person, Rates, Team
+from agents.core.composite_role import Part
+from agents.core.periodic import Rhythm
+from agents.core.records import Attended
+from agents.core.role import Drive, Effect, Event, Heard, Publish, Record, Woken
 from agents.simulated.person.tracked_agent import TrackedAgent
 from protocol.messages import Goal, GoalReply, Heartbeat, Point
 

@@ -1,4 +1,4 @@
-"""The thesis' methods, as reference implementations. A team loads them only if its scenario asks for one.
+"""How does the thesis do it? A team loads these reference implementations only if its scenario asks for one.
 
 Start with :mod:`agents.thesis.policy`.
 """

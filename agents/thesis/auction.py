@@ -19,11 +19,11 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from typing import Final, Protocol
 
-from agents.leading.planner.team_planner import TeamPlanner
+from agents.belief.team.election import AT_ONCE_S, Allegiance
+from agents.core.records import LogLine
+from agents.core.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
+from agents.leader.planner.team_planner import TeamPlanner
 from agents.policies.request import Bids, PlanRequest
-from agents.records import LogLine
-from agents.role import Compute, Effect, Event, Heard, JobDone, Publish, Record
-from agents.team.allegiance import AT_ONCE_S, Allegiance
 from agents.thesis.deployments.auction_lot import AuctionLot, from_auction, to_auction
 from agents.thesis.deployments.of_roadmap import deployments_of
 from protocol.messages import Auction, Authority, Bid, Offer

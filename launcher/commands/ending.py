@@ -10,7 +10,7 @@ from launcher.terminal import complain, tell
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
     from launcher.review.judging.conclusion import MeasuredRun
-    from launcher.review.judging.measured_missions import MeasuredMissions
+    from launcher.review.judging.text.measured_missions import MeasuredMissions
 
 REPORT: Final = "report.html"
 """The name of the report in the folder of a run."""
@@ -18,8 +18,8 @@ REPORT: Final = "report.html"
 
 def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]], *, verbose: bool) -> None:
     """Print the verdict, and then name the files with more details. Each of ``files`` is a heading and a text."""
-    from launcher.review.judging.verdict import MOST_LINES, tell_verdict
-    from launcher.review.judging.verdict_layout import INDENT, lay_out
+    from launcher.review.judging.text.verdict import MOST_LINES, tell_verdict
+    from launcher.review.judging.text.verdict_layout import INDENT, lay_out
 
     tell("")
     for line in lay_out(tell_verdict(missions, None if verbose else MOST_LINES - len(files))):

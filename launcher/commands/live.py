@@ -292,7 +292,7 @@ def _run(
 
 def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
     """Merge and measure the recordings of a run; print the verdict and where the files are."""
-    from launcher.review.judging.report_table import render
+    from launcher.review.judging.text.report_table import render
 
     folder = outcome.folder
     with busy("Merging the recordings ..."):

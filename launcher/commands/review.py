@@ -96,8 +96,8 @@ def review(
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
             from launcher.review.judging.conclusion import file_to_view, review_run
-            from launcher.review.judging.recordings import open_viewer
-            from launcher.review.judging.report_table import render
+            from launcher.review.judging.storage.recordings import open_viewer
+            from launcher.review.judging.text.report_table import render
 
             if new:
                 conclude_with_report(folder)
@@ -168,7 +168,7 @@ def review(
 def _play(recording: RunFolder | Path, metrics: Metrics | None, *, browser: bool) -> None:
     """Show a run with its figures, or the file of a simulation, in the console until Ctrl-C."""
     with busy("Reading ..."):
-        from launcher.review.judging.mission_events import list_told_breaks
+        from launcher.review.judging.text.mission_events import list_told_breaks
         from launcher.watch.console.player import Player
         from launcher.watch.console.recorded_film import RecordedFilm
         from launcher.watch.console.showing import show
@@ -230,7 +230,7 @@ def _open_alone(recording: Path, *, needs_run: bool) -> None:
             f"{recording}` without options, or with --console or --csv; `sightline simulate` has --json, --report "
             "and --picture"
         )
-    from launcher.review.judging.recordings import open_viewer
+    from launcher.review.judging.storage.recordings import open_viewer
 
     tell(f"{recording} is a recording without a run folder: the command that wrote it has printed its figures.")
     tell(open_viewer(recording))

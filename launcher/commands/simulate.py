@@ -239,8 +239,8 @@ def _name_files(
 
 def _print_details(results: dict[int, Metrics], took_s: float | None) -> None:
     """Print all figures of one mission, or one row for each mission. ``took_s`` is None if the console set the pace."""
-    from launcher.review.judging.figures_in_words import SIMULATED_LOGS
-    from launcher.review.judging.report_table import render
+    from launcher.review.judging.text.figure_text import SIMULATED_LOGS
+    from launcher.review.judging.text.report_table import render
 
     first, *others = results.values()
     print_table(_compare(results) if others else render(first, SIMULATED_LOGS))
@@ -253,7 +253,7 @@ def _compare(results: dict[int, Metrics]) -> Any:
     """A table with a row per seed, and their mean."""
     from rich.table import Table
 
-    from launcher.review.judging.measured_missions import counted_shares
+    from launcher.review.judging.text.measured_missions import counted_shares
 
     naming = next(iter(results.values())).naming
     table = Table(

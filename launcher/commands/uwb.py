@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from agents.uwb.kits import KITS
+from agents.hardware.uwb.kits import KITS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import LONGEST_S, check_option, complain, err, plainly, print_json, tell
 
 if TYPE_CHECKING:
-    from agents.uwb.kit import KitRange
+    from agents.hardware.uwb.kit import KitRange
 
 OFFSET_MEASUREMENT_S = 10.0
 """Time for which an offset is measured, unless a duration is given."""
@@ -85,7 +85,7 @@ def _guide(distance_m: float, duration_s: float) -> None:
 
 def _print_offsets(ranges: Iterable[KitRange], distance_m: float, as_json: bool) -> bool:
     """Print the offset of each pair of antennas. Return whether any offset can be used."""
-    from agents.uwb.offset import offsets
+    from agents.hardware.uwb.offset import offsets
 
     found = offsets(ranges, distance_m)
     usable = [one for one in found if not one.doubt]

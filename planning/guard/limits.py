@@ -2,7 +2,7 @@
 
 Each limit is a function of one scene, and judges *stopping tracks*: where the robot goes if it obeys one command and
 then brakes. The limit that allows the lowest speed wins, and the robot's ``state`` message names that limit. To add a
-limit, list it in :data:`LIMITS`, and put its text for operators into :mod:`agents.hold_ups`.
+limit, list it in :data:`LIMITS`, and put its text for operators into :mod:`agents.core.hold_ups`.
 
 The box of a robot with a footprint turns along its stopping track, with 2° of error in its heading. Such a robot turns
 on the spot only where its corners keep their margin. The turn also has to end before any known person or passer-by can

@@ -5,7 +5,7 @@ also drives only so fast that it could stop before three things, as the guard re
 
 - The person whom it sees, even if they turn round. The robot may come to a standstill for them.
 - The next bend of its path, if a hidden person may come round it. The robot may always crawl. Once the person has had
-  the time to walk on, it only slows to a creep at the bend itself (:mod:`agents.scene.hidden_person`).
+  the time to walk on, it only slows to a creep at the bend itself (:mod:`agents.robot.perception.hidden_person`).
 - A teammate ahead. So robots queue. A robot may always crawl, also through a teammate, so no queue jams. The crawl
   stands for the time in which real robots get past each other.
 """

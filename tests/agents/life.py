@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TypeVar
 
-from agents.driver import DiscDriver
-from agents.records import AnyRecord, LogLine
-from agents.role import Compute, Drive, Effect, Event, Persist, Publish, Record, Role, WakeAt, Woken
+from agents.core.records import AnyRecord, LogLine
+from agents.core.role import Compute, Drive, Effect, Event, Persist, Publish, Record, Role, WakeAt, Woken
+from agents.simulated.bodies.disc import DiscDriver
 from protocol.messages import AnyBody, MessageBody, Point
 
 Kind = TypeVar("Kind", bound=MessageBody)

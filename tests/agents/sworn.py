@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from agents.team.allegiance import Allegiance
-from agents.team.standing_orders import StandingOrders
+from agents.belief.team.election import Allegiance
+from agents.belief.team.standing_orders import StandingOrders
 from protocol.election.membership import Presence
 from protocol.election.promises import StoredOrders
 from protocol.messages import Authority, Term, Warrant

@@ -8,7 +8,7 @@ import shapely
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agents.driver import DiscDriver
+from agents.simulated.bodies.disc import DiscDriver
 from planning.environment import Environment
 
 

@@ -64,7 +64,7 @@ def test_messages_that_make_no_sense_are_survived() -> None:
 
 
 def test_the_campaign_finds_a_peer_that_fails(monkeypatch: pytest.MonkeyPatch) -> None:
-    from agents.team.allegiance import Allegiance
+    from agents.belief.team.election import Allegiance
 
     handle = Allegiance.handle
 

@@ -12,20 +12,20 @@ import rerun as rr
 from msgspec import structs
 from rerun.chunk import RrdReader
 
+from agents.core.records import Echoes, LogLine, Planned
 from agents.hardware.call_thread import CallThread
 from agents.mission import write_mission
-from agents.peer.recording.recorder import RerunRecorder
-from agents.peer.recording.recorder_layout import OWN_ROOTS
 from agents.peer.scan_thinning import MOST_POINTS
-from agents.records import Echoes, LogLine, Planned
+from agents.reporting.recording.recorder import RerunRecorder
+from agents.reporting.recording.recorder_layout import OWN_ROOTS
 from agents.user_logs import recording_user_logs
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review import merge, read_records
 from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
-from tests.agents.peer.recording import synthetic_mission as synthetic
-from tests.agents.peer.recording.test_recorder import rows
+from tests.agents.reporting.recording import synthetic_mission as synthetic
+from tests.agents.reporting.recording.test_recorder import rows
 from tests.places import ROOT
 
 POLICY = """\

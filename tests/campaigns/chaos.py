@@ -3,7 +3,7 @@
     python -m tests.campaigns.chaos --profiles 100 --missions 1000 --real 20
     python -m tests.campaigns.chaos --case runs/chaos/light-17.toml
 
-Every mission is judged after every event (:mod:`launcher.simulate.rules.invariants`), and by how soon it recovers from
+Every mission is judged after every event (:mod:`tests.faults.invariants.invariants`), and by how soon it recovers from
 its last fault. Robots that steer themselves are also judged by their whole tracks (:mod:`tests.faults.conduct`). The
 campaign ends with status 1 if a rule was broken, and leaves for each such mission the smallest one found that breaks
 the same rule, with the last lines of its history: ``--case`` runs that one again.

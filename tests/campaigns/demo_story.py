@@ -19,7 +19,7 @@ from launcher.api import simulate_prepared
 from launcher.commands.live import DEMO
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
-from launcher.review.judging.report_track import describe_tracks
+from launcher.review.judging.locating.report_track import describe_tracks
 from launcher.simulate.virtual_team.listening import run_listening
 from protocol.messages import ChainReport, Envelope, RouterDown
 

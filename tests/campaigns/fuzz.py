@@ -26,12 +26,12 @@ from typing import Final, Literal
 import msgspec
 from msgspec import structs
 
+from agents.core.plug_ins import SensorChoice
+from agents.core.records import AnyRecord, LogLine, TermChange
+from agents.core.role import Compute, Effect, Event, Heard, JobDone, Persist, Written
 from agents.mission import Mission, RangingModel
 from agents.peer.composition import Casting
 from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell
-from agents.plug_ins import SensorChoice
-from agents.records import AnyRecord, LogLine, TermChange
-from agents.role import Compute, Effect, Event, Heard, JobDone, Persist, Written
 from planning.environment import Environment
 from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.stacking import stack

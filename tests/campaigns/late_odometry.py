@@ -29,10 +29,10 @@ from unittest.mock import patch
 import numpy as np
 from msgspec import structs
 
+from agents.core.role import Scanned, Woken
+from agents.core.wheel_limits import LATE_S
 from agents.hardware.troubles import Troubles
-from agents.hardware.wheel_limits import LATE_S
-from agents.role import Scanned, Woken
-from agents.scene.odometry_check import OdometryCheck
+from agents.robot.perception.odometry_check import OdometryCheck
 from tests.hostile import playing
 from tests.hostile.bodies import TrueRobot
 from tests.hostile.judge import judge

@@ -23,8 +23,8 @@ import shapely
 
 import launcher
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.virtual_team import simulate
 
 LATER_S = 15.0

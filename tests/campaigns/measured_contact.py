@@ -9,7 +9,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from launcher.api import Metrics, simulate_scenario
-from launcher.review.judging.measured_missions import counted_shares
+from launcher.review.judging.text.measured_missions import counted_shares
 
 TEAM = """
 map = "office"

@@ -19,12 +19,12 @@ from unittest.mock import patch
 import numpy as np
 from msgspec import structs
 
+from agents.belief.links.link_margins import AMPLE_DB, GOOD_DB
 from agents.simulated.person.way_come import WayCome
-from agents.team.link_margins import AMPLE_DB, GOOD_DB
 from launcher.describe.scenario_file.fault_timetable import Kill
 from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.chain_breaks import ways_from
+from launcher.review.judging.breaks.chain_breaks import ways_from
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from planning.paths.polyline import length, walk

@@ -29,8 +29,8 @@ from agents.hardware.profiles import PROFILES
 from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.virtual_team import simulate
 from launcher.simulate.workers.mission_pool import run_seeds
 from planning.environment import Environment

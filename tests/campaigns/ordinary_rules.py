@@ -15,7 +15,7 @@ from itertools import groupby
 
 import numpy as np
 
-from agents.records import Advised
+from agents.core.records import Advised
 from launcher.review.judging.true_links import TrueLinks
 from launcher.simulate.evaluation.progress import WalkRecorder
 from planning.building_limits import CLIMB_M_S, STAIRS_M_S

@@ -20,9 +20,9 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Final
 
-from agents.records import Told, Track
+from agents.core.records import Told, Track
 from launcher.describe.scenario_file.run_folder import RunFolder
-from launcher.review.judging.recordings import read_records
+from launcher.review.judging.storage.recordings import read_records
 from protocol.buses.zenoh_bus import free_endpoints
 from protocol.messages import AlarmReport
 from tests.figures.trees import environment_of

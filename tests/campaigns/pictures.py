@@ -19,9 +19,9 @@ from typing import NamedTuple
 
 import numpy as np
 
-from agents.records import Carried
+from agents.core.records import Carried
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.report_channel import measure_channel
+from launcher.review.judging.figures.report_channel import measure_channel
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from protocol.carrying.channels import STALE_S
 from protocol.keys import Address

@@ -25,8 +25,8 @@ from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.starter.first_scenario import OpenedScenario
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.sizing.reach import ChainReach
 from launcher.simulate.sizing.router_plan import RouterPlan
 from launcher.simulate.virtual_team.simulation import simulate

@@ -20,13 +20,13 @@ from unittest.mock import patch
 
 import shapely
 
-from agents.hardware.differential import DifferentialDriver
 from agents.hardware.profiles import PROFILES
-from agents.steering.handed_path import HandedPath
+from agents.robot.steering.handed_path import HandedPath
+from agents.simulated.bodies.differential import DifferentialDriver
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
-from tests.agents.steering.pure_pursuit import PurePursuit
+from tests.agents.robot.steering.pure_pursuit import PurePursuit
 from tests.campaigns.keeping_up.doors import Errand
 
 FLOOR = shapely.union_all(

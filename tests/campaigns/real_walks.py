@@ -23,9 +23,9 @@ from typing import NamedTuple
 import numpy as np
 import shapely
 
-from agents.sensing.latest_ranges import LatestRanges, ReadRange
-from agents.tracking.evidence import Moment
-from agents.tracking.likely_place import LOST_M
+from agents.belief.locating.latest_ranges import LatestRanges, ReadRange
+from agents.belief.tracking.evidence import Moment
+from agents.belief.tracking.likely_place import LOST_M
 from launcher.simulate.studies.steps.log import read_marks, read_motion_log
 from launcher.simulate.studies.steps.replay import Misses, WalkReplay, compare_with_marks
 from launcher.simulate.workers.mission_pool import run_seeds

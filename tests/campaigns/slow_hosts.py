@@ -17,8 +17,8 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
+from agents.core.role import Drive
 from agents.peer.shell import PeerShell
-from agents.role import Drive
 from launcher import cli
 from launcher.run.hosts.kit.processor import CGROUPS, measure_speed, survey_processor
 from protocol.election import LEASE_S

@@ -22,8 +22,8 @@ import launcher
 from agents.simulated.person.drawing_places import draw_places
 from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import Metrics, measure
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from planning.building import Building

@@ -16,7 +16,7 @@ from msgspec import structs
 
 from agents.peer.shell import PeerShell
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.report_channel import ChannelFigures, measure_channel
+from launcher.review.judging.figures.report_channel import ChannelFigures, measure_channel
 from launcher.simulate.virtual_team.simulation import simulate
 from protocol.messages import Advice
 from tests.figures.table import Table, conclude, judged

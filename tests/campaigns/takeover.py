@@ -25,10 +25,10 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.records import AnyRecord, Decision, Planned, Track
+from agents.core.records import AnyRecord, Decision, Planned, Track
 from launcher.describe.scenario_file.fault_timetable import Fault, Kill, Loss, Partition, Pause, Timetable
 from launcher.describe.scenario_file.run_folder import RunFolder
-from launcher.review.judging.recordings import read_records
+from launcher.review.judging.storage.recordings import read_records
 from launcher.review.trace.leader_terms import LeaderTerms, find_leader_terms
 from tests.figures.trees import environment_of
 from tests.launcher.describe.scenario_file.written_timetable import write_timetable

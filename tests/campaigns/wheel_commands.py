@@ -8,7 +8,7 @@ from unittest import mock
 
 import numpy as np
 
-from agents.hardware.differential import DifferentialDriver
+from agents.simulated.bodies.differential import DifferentialDriver
 
 TURNS_RAD_S = 0.3
 

@@ -8,21 +8,21 @@ from hashlib import sha256
 
 import msgspec
 
+from agents.core.records import AnyRecord, LogLine, Mishap, Track
 from agents.mission import Mission
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, LogLine, Mishap, Track
 from launcher.describe.scenario_file.fault_timetable import Disk
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.simulate.rules.contact_rules import ContactRules
-from launcher.simulate.rules.invariants import Invariants
-from launcher.simulate.rules.person_rules import PersonRules
-from launcher.simulate.rules.recovery_rules import RecoveryRules
-from launcher.simulate.rules.thing_rules import ThingRules
-from launcher.simulate.rules.violation import BrokenRule
 from launcher.simulate.virtual_team import SimulatedTeam
 from tests.faults.chaos_mission import WAY_BACK_S, ChaosCase
 from tests.faults.conduct import judge_conduct
 from tests.faults.crew_team import crew_casting, crew_mission
+from tests.faults.invariants.contact_rules import ContactRules
+from tests.faults.invariants.invariants import Invariants
+from tests.faults.invariants.person_rules import PersonRules
+from tests.faults.invariants.recovery_rules import RecoveryRules
+from tests.faults.invariants.thing_rules import ThingRules
+from tests.faults.invariants.violation import BrokenRule
 from tests.faults.light_team import LightCasting
 from tests.faults.profile_team import cast_profile_team
 from tests.faults.real_team import changing_casting, real_casting, real_mission

@@ -8,7 +8,7 @@ from typing import Final, Literal
 
 import msgspec
 
-from agents.briefing import Tag
+from agents.core.briefing import Tag
 from agents.mission import Mission, RangingModel, RosterEntry, Scripted
 from agents.simulated.scenery import Thing
 from launcher.describe.scenario_file.fault_timetable import (

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from launcher.review.judging.bystander_contacts import bystander_failures, find_bystander_contacts, passer_by_failures
-from launcher.review.judging.hits import describe_hits
-from launcher.review.judging.stair_conduct import judge_stairs
-from launcher.review.judging.wall_contacts import find_wall_contacts
+from launcher.review.judging.safety.bystander_contacts import (
+    bystander_failures,
+    find_bystander_contacts,
+    passer_by_failures,
+)
+from launcher.review.judging.safety.hits import describe_hits
+from launcher.review.judging.safety.stair_conduct import judge_stairs
+from launcher.review.judging.safety.wall_contacts import find_wall_contacts
 from launcher.review.trace.deadlocks import describe_deadlock, find_deadlocks
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.simulate.rules.violation import BrokenRule
 from planning.environment import Environment
+from tests.faults.invariants.violation import BrokenRule
 
 
 def judge_conduct(trace: MissionTrace, plan: Environment) -> Iterator[BrokenRule]:

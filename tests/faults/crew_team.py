@@ -7,7 +7,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
+from agents.core.wheel_limits import OFF_M, braking_m, braking_s
 from agents.mission import Accompanying, Mission, PersonTraits, RobotBuild, RosterEntry, Touring, Wandering
 from agents.peer.composition import Casting
 from protocol.messages import Point

@@ -17,12 +17,12 @@ import numpy as np
 from msgspec import structs
 from numpy.typing import NDArray
 
-from agents.driver import DiscDriver
-from agents.leading.planner.result import Option, PlannedMotion, PlanResult
+from agents.core.role import Role
+from agents.leader.planner.result import Option, PlannedMotion, PlanResult
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.policies.request import PlanRequest
-from agents.role import Role
+from agents.simulated.bodies.disc import DiscDriver
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
 from protocol.messages import ChainReason, MemberWay, OrderedMotion, Placement, Plan, Point

@@ -12,8 +12,8 @@ from msgspec import structs
 from shapely import affinity
 
 import maps
-from agents.briefing import SHORTEST_M
-from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
+from agents.core.briefing import SHORTEST_M
+from agents.core.wheel_limits import OFF_M, braking_m, braking_s
 from agents.mission import SCANNED_M, Mission, RangingModel, RosterEntry, Scripted, SimulatedFaults, Wandering
 from agents.peer.composition import Casting
 from agents.simulated.scenery import Scenery, Thing

@@ -12,16 +12,13 @@ from types import SimpleNamespace
 import pytest
 from msgspec import structs
 
+from agents.core.records import TermChange
+from agents.core.role import Publish
 from agents.peer.composition import Casting
-from agents.records import TermChange
-from agents.role import Publish
+from agents.robot.steering.steered_robot import SteeredRobot
 from agents.simulated.scenery import Scenery, Thing
-from agents.steering.steered_robot import SteeredRobot
 from launcher.describe.scenario_file.fault_timetable import Clock, Kill, Loss, Partition
 from launcher.review.trace.leader_terms import find_leader_terms
-from launcher.simulate.rules.person_rules import PersonRules
-from launcher.simulate.rules.thing_rules import ThingRules
-from launcher.simulate.rules.violation import BrokenRule
 from launcher.simulate.virtual_team import SimulatedTeam
 from planning.environment import Environment
 from tests.faults.chaos import run_chaos
@@ -36,6 +33,9 @@ from tests.faults.chaos_mission import (
 )
 from tests.faults.conduct import judge_conduct
 from tests.faults.crew_team import crew_mission, draw_crew_case, draw_full_case, draw_steered_case, draw_storeyed_case
+from tests.faults.invariants.person_rules import PersonRules
+from tests.faults.invariants.thing_rules import ThingRules
+from tests.faults.invariants.violation import BrokenRule
 from tests.faults.mutant_cases import CASES, FURTHER
 from tests.faults.mutants import MUTANTS
 from tests.faults.real_team import draw_changing_case, draw_inexact_case, load_environment, start_places
@@ -45,7 +45,7 @@ from tests.further import further, further_but
 from tests.hostile.floors import Floor
 from tests.hostile.mutants import mutated
 from tests.hostile.pilot import HostilePilot
-from tests.launcher.review.judging import test_right_of_way
+from tests.launcher.review.judging.safety import test_right_of_way
 from tests.launcher.review.trace import test_deadlocks
 from tests.missions import make_mission
 
@@ -163,7 +163,7 @@ def test_a_steered_mission_fails_on_a_touch_of_a_wall(monkeypatch: pytest.Monkey
         load_environment(case.map), ((0, *load_environment(case.map).bounds),), anchor=start_places(case.map, 0.2)[0]
     )
     pilot = partial(HostilePilot, floor=floor, bodies=list, goal=floor.anchor, insists_s=0.0)
-    monkeypatch.setattr("agents.steering.driver_seat.Pilot", pilot)
+    monkeypatch.setattr("agents.robot.steering.control_step.Pilot", pilot)
     assert run_chaos(case, keep=False).broken is None
     with mutated("walls"):
         assert run_chaos(case, keep=False).broken.rule == "no robot touches a wall"
@@ -217,7 +217,7 @@ def test_no_rule_is_broken_by_robots_that_are_not_exact() -> None:
 
 @pytest.mark.long
 def test_where_radio_ends_at_walls_no_rule_is_broken_and_lost_parts_come_back() -> None:
-    """That they come back is a rule, too (:mod:`launcher.simulate.rules.recovery_rules`)."""
+    """That they come back is a rule, too (:mod:`tests.faults.invariants.recovery_rules`)."""
     for seed in WALLED:
         case = draw_walled_case(seed, (3, 3))
         verdict = run_chaos(case, keep=False)

@@ -7,10 +7,10 @@ import math
 import pytest
 import shapely
 
-from launcher.simulate.rules.contact_rules import find_drive_s
 from tests.campaigns.healing import DOOR, RING
 from tests.faults.chaos import run_chaos
 from tests.faults.chaos_mission import read_case, write_case
+from tests.faults.invariants.contact_rules import find_drive_s
 from tests.faults.split_missions import draw_split_case
 from tests.further import further
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
+from agents.belief.team.latest_reports import LatestReports
 from agents.mission import Mission
-from agents.team.latest_reports import LatestReports
 from agents.thesis.stages import travelled_way
 from agents.thesis.stages.leader_term import LeaderTerm
 from tests.faults.chaos import run_chaos

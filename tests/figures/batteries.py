@@ -5,10 +5,10 @@ from __future__ import annotations
 from itertools import pairwise
 from pathlib import Path
 
-from agents.records import AnyRecord, Charge, Told
+from agents.core.records import AnyRecord, Charge, Told
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure as measure_mission
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import ReliefReport
 from tests.figures.evaluated import FIRST_SEED

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from launcher.describe.scenario_file.preparation import Preparation
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.review.trace.hold_ups import longest_hold_up_s
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import SimulatedTeam, simulate

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from agents.records import Told
+from agents.core.records import Told
 from launcher.review.judging.report import add_routers, sample
 from launcher.review.judging.true_links import TrueLinks
 from protocol.messages import AlarmReport, ChainReport

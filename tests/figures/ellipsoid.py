@@ -6,8 +6,8 @@ from pathlib import Path
 from statistics import mean
 
 from launcher.api import simulate_scenario
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import Metrics
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED
 from tests.figures.page import THESIS_PAGE

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import numpy as np
 from PIL import Image
 
-from agents.hardware.frames import carried, composed, inverted
+from agents.core.frames import carried, composed, inverted
 from launcher.simulate.studies.scans.log import LaserLog, LoggedPose, LoggedScan
 from planning.environment import Environment
 from tests.places import SHARED

@@ -11,7 +11,7 @@ from typing import NamedTuple
 import numpy as np
 import shapely
 
-from agents.mapping.areas import STOPS_WHEELS, shape_of, shapes_of
+from agents.belief.map_areas import STOPS_WHEELS, shape_of, shapes_of
 from protocol.messages import MapArea, MapCorrections
 from tests.figures.true_views import STEP_S, TrueThing, TrueViews, Truth
 

@@ -10,9 +10,9 @@ from pathlib import Path
 import numpy as np
 from scipy.spatial import KDTree
 
+from agents.robot.perception.scanned_person import ScannedPerson
 from agents.ros2.body_place import stamp_of
 from agents.ros2.laser import TIMINGS
-from agents.scene.scanned_person import ScannedPerson
 from launcher.simulate.studies.scans.replay import Replay
 from launcher.simulate.studies.scans.robot import make_robot
 from planning.guard.scene import ScanScene

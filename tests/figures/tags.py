@@ -6,9 +6,9 @@ from pathlib import Path
 from statistics import mean, median
 
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.report import measure as measure_mission
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.virtual_team import simulate
 from launcher.simulate.workers.mission_pool import run_seeds
 from tests.figures.evaluated import FIRST_SEED

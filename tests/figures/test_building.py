@@ -9,7 +9,7 @@ import pytest
 import shapely
 from shapely import box
 
-from agents.mapping.areas import area_of
+from agents.belief.map_areas import area_of
 from planning.environment import Environment
 from protocol.messages import MapCorrections
 from tests.figures.building import TITLES, Row, cells, common_aims

@@ -10,7 +10,7 @@ import numpy as np
 import shapely
 from shapely.geometry.polygon import orient
 
-from agents.hardware.simulated_scanner import RAYS, REACH_M
+from agents.simulated.bodies.scanner import RAYS, REACH_M
 from agents.simulated.scenery import BYSTANDER_RADIUS_M
 from launcher.review.judging.report import sample
 from launcher.review.trace.mission_trace import MissionTrace

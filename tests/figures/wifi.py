@@ -9,8 +9,8 @@ from pathlib import Path
 import numpy as np
 import shapely
 
-from agents.team import link_margins
-from agents.team.link_belief import LinkBelief
+from agents.belief.links import link_margins
+from agents.belief.links.link_belief import LinkBelief
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.links.radio_links import NOTHING_DB, PLANNED, RadioLinks

@@ -10,14 +10,14 @@ from typing import Final
 
 import shapely
 
-from agents.driver import DiscDriver
-from agents.hardware.differential import DifferentialDriver
-from agents.hardware.localisation import Localisation
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, TICK_S
-from agents.role import Drive
+from agents.core.role import Drive
+from agents.core.wheel_limits import BUILT_IN_LIMITS, TICK_S
+from agents.simulated.bodies.differential import DifferentialDriver
+from agents.simulated.bodies.disc import DiscDriver
+from agents.simulated.bodies.localisation import Localisation
 from planning.plane import beside, step_m
 from protocol.messages import Point
-from tests.agents.steering.simulated_drivers import Base, Omni
+from tests.agents.robot.steering.simulated_drivers import Base, Omni
 from tests.hostile.floors import Floor
 from tests.hostile.scenes import Robot, is_within
 

@@ -27,9 +27,9 @@ from typing import Final
 
 import numpy as np
 
-from agents.hardware.simulated_scanner import PERIOD_S
-from agents.hardware.wheel_limits import TICK_S
-from launcher.review.judging.scanner_view import ScannerView
+from agents.core.wheel_limits import TICK_S
+from agents.simulated.bodies.scanner import PERIOD_S
+from launcher.review.judging.safety.scanner_view import ScannerView
 from planning.arrays import Floats
 from planning.plane import all_beside
 from tests.hostile.playing import Played

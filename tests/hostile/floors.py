@@ -10,7 +10,7 @@ from typing import Final
 import numpy as np
 import shapely
 
-from agents.mapping.areas import area_of
+from agents.belief.map_areas import area_of
 from agents.mapping.map_tables import Atlas, MapTables
 from agents.mapping.patches import PLAN
 from agents.mission import RobotBuild, brief

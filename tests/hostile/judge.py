@@ -28,9 +28,9 @@ from typing import Final, NamedTuple
 import numpy as np
 import shapely
 
-from agents.hardware.wheel_limits import TICK_S, TURN_GAIN_RAD_S2, TURN_RAD_S
-from launcher.review.judging.contacts import STANDING_M_S, TOUCHING_M
-from launcher.review.judging.scanner_view import Disc, ScannerView
+from agents.core.wheel_limits import TICK_S, TURN_GAIN_RAD_S2, TURN_RAD_S
+from launcher.review.judging.safety.contacts import STANDING_M_S, TOUCHING_M
+from launcher.review.judging.safety.scanner_view import Disc, ScannerView
 from launcher.review.trace.true_space import arms_between
 from planning.arrays import Bools, Floats
 from planning.plane import all_beside

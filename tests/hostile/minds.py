@@ -13,17 +13,17 @@ from unittest.mock import patch
 
 import numpy as np
 
-from agents.briefing import Briefing
+from agents.belief.links.silences import Silences
+from agents.belief.team.direction import Directive
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.tracking.track import ParticleTrack
+from agents.core.briefing import Briefing
+from agents.core.role import Drive, Event, Heard, Publish, Scanned, Woken
 from agents.mapping.map_tables import Atlas
 from agents.peer.person_senses import PersonSenses
 from agents.peer.planners import roadmap_for
 from agents.peer.robot_assembly import build_steered_robot
-from agents.role import Drive, Event, Heard, Publish, Scanned, Woken
-from agents.steering.held_ground import HeldGround
-from agents.team.direction import Directive
-from agents.team.latest_reports import LatestReports
-from agents.team.silences import Silences
-from agents.tracking.track import ParticleTrack
+from agents.robot.steering.held_ground import HeldGround
 from protocol.messages import AnyBody, RobotTask, State, Term
 from tests.hostile.floors import Floor
 
@@ -90,7 +90,7 @@ class RobotMind:
         )
         orders = SimpleNamespace(latest=None, instructions=(), holds=lambda _: self._is_held, is_calm=lambda _: False)
         self._silences = Silences(briefing, name, lambda: tables.nominal_links, 0.0)
-        with patch("agents.steering.driver_seat.Pilot", pilot):
+        with patch("agents.robot.steering.control_step.Pilot", pilot):
             self._robot, self._surveyor = build_steered_robot(
                 briefing,
                 name,

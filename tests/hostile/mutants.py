@@ -13,13 +13,13 @@ import pytest
 
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.turning_room import TurningRoom
-from agents.scene import announced_hazards, measured_motion, ranged_hazards, scan_memory, scan_view
-from agents.scene.brake_check import BrakeCheck
-from agents.scene.near_zone import NearZone
-from agents.scene.ranged_hazards import RangedHazards
-from agents.scene.vicinity import Vicinity
-from agents.steering import ground_accounts
-from agents.steering.driver_seat import DriverSeat
+from agents.leader.reservations import accounts
+from agents.robot.perception import announced_hazards, measured_motion, ranged_hazards, scan_memory, scan_view
+from agents.robot.perception.brake_check import BrakeCheck
+from agents.robot.perception.near_zone import NearZone
+from agents.robot.perception.ranged_hazards import RangedHazards
+from agents.robot.perception.vicinity import Vicinity
+from agents.robot.steering.control_step import DriverSeat
 from planning.guard import limits
 from planning.guard.body import Body
 
@@ -89,12 +89,12 @@ def _with_trust_in_the_track(patch: pytest.MonkeyPatch) -> None:
 def _with_ground_by_layers(patch: pytest.MonkeyPatch) -> None:
     """The book compares grounds only across one gate, so it never compares those on two flights."""
 
-    class OneGate(ground_accounts.Unfolding):
+    class OneGate(accounts.Unfolding):
         def met(self, ground, reach_m):
             layers = self.layer, int(self.building.layers_of(ground[0, :2]))
             return ground if all(map(self.building.flight_of, layers)) else super().met(ground, reach_m)
 
-    patch.setattr(ground_accounts, "Unfolding", OneGate)
+    patch.setattr(accounts, "Unfolding", OneGate)
 
 
 def _with_gates_crossed_only_slowly(patch: pytest.MonkeyPatch) -> None:

@@ -10,10 +10,10 @@ from typing import Final
 
 import numpy as np
 
-from agents.scene.body import SteeredBody
-from agents.steering.commander import Command, Options
-from agents.steering.pilot import Manoeuvre
-from agents.steering.snapshot import Snapshot
+from agents.robot.perception.body import SteeredBody
+from agents.robot.steering.commander import Command, Options
+from agents.robot.steering.pilot import Manoeuvre
+from agents.robot.steering.snapshot import Snapshot
 from planning.plane import APART_M, beside, step_m
 from protocol.messages import Point
 from tests.hostile.floors import Floor
@@ -31,7 +31,7 @@ CLAIM_POINTS = 9
 
 
 class HostilePilot:
-    """Takes the place of :class:`agents.steering.pilot.Pilot`.
+    """Takes the place of :class:`agents.robot.steering.pilot.Pilot`.
 
     Args:
         body: of the robot.

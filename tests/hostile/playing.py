@@ -11,21 +11,21 @@ from typing import Final
 
 import numpy as np
 
-from agents.briefing import LONGER_M
+from agents.core.briefing import LONGER_M
+from agents.core.periodic import EARLY_S
+from agents.core.role import Drive, Heard, Scanned, Woken
+from agents.core.wheel_limits import TICK_S
 from agents.hardware.own_layer import OwnLayer
-from agents.hardware.simulated_scanner import SimulatedScanner
 from agents.hardware.turning_room import TurningRoom
-from agents.hardware.wheel_limits import TICK_S
+from agents.leader.reservations.accounts import ground_needs
+from agents.leader.reservations.partition_areas import PartBook
+from agents.leader.reservations.reserved_areas import GroundBook
 from agents.mission import brief
-from agents.rhythm import EARLY_S
-from agents.role import Drive, Heard, Scanned, Woken
-from agents.scene.odometry_check import WATCHED_S
+from agents.robot.perception.odometry_check import WATCHED_S
+from agents.robot.steering.pilot import Pilot
+from agents.simulated.bodies.scanner import SimulatedScanner
+from agents.simulated.bodies.scanner_ranges import find_ranges
 from agents.simulated.legs import Legs
-from agents.simulated.scanner_ranges import find_ranges
-from agents.steering.ground_accounts import ground_needs
-from agents.steering.ground_book import GroundBook
-from agents.steering.part_book import PartBook
-from agents.steering.pilot import Pilot
 from planning.arrays import Floats
 from planning.plane import beside
 from protocol.keys import Address

@@ -8,8 +8,8 @@ from random import Random
 
 import numpy as np
 
-from agents.hardware.scanned import Scanned
-from agents.hardware.simulated_scanner import PERIOD_S
+from agents.core.scanned import Scanned
+from agents.simulated.bodies.scanner import PERIOD_S
 from planning.arrays import Bools, Floats
 
 

@@ -11,10 +11,10 @@ from typing import Final, Literal
 
 from msgspec import structs
 
-from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M, WheelLimits
+from agents.core.plug_ins import DriverChoice
+from agents.core.scanner_limits import ScannerLimits
+from agents.core.wheel_limits import GAIN_M_S2, LATE_S, OFF_M, WheelLimits
 from agents.mission import Mission, RangingModel, RobotBuild
-from agents.plug_ins import DriverChoice
-from agents.scanner_limits import ScannerLimits
 from launcher.review.trace.true_space import touch
 from planning.footprint import enclosing_radius_m, rectangle
 from planning.plane import APART_M, PITCH_M, step_m

@@ -7,7 +7,7 @@ from unittest.mock import patch
 import numpy as np
 import pytest
 
-from agents.scene import ranged_hazards
+from agents.robot.perception import ranged_hazards
 from tests.hostile.judge import judge
 from tests.hostile.playing import play
 from tests.hostile.scenes import draw_scene

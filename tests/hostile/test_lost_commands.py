@@ -5,9 +5,9 @@ import math
 import pytest
 from msgspec import structs
 
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS
-from agents.plug_ins import DriverChoice
-from agents.scene.measured_motion import MotionWatch
+from agents.core.plug_ins import DriverChoice
+from agents.core.wheel_limits import BUILT_IN_LIMITS
+from agents.robot.perception.measured_motion import MotionWatch
 from tests.missions import steered_body
 from tests.planning.guard.scenes import MISSION
 

@@ -6,11 +6,11 @@ from importlib.util import find_spec
 
 import pytest
 
-from agents.hardware.wheel_limits import GAIN_M_S2
+from agents.core.records import LogLine, Told
+from agents.core.wheel_limits import GAIN_M_S2
 from agents.peer.composition import Casting
-from agents.records import LogLine, Told
+from agents.robot.steering.control_step import DriverSeat
 from agents.simulated.scenery import Scenery, SimulatorChoice
-from agents.steering.driver_seat import DriverSeat
 from launcher.simulate.virtual_team import SimulatedTeam
 from planning.environment import Environment
 from protocol.messages import AlarmReport, State
@@ -65,7 +65,7 @@ class Outcome:
 
 def run(monkeypatch, friction, seed):
     pilot = partial(StopsOnce, floor=HALL, bodies=list, goal=(11.0, 2.5), insists_s=RAMS_S)
-    monkeypatch.setattr("agents.steering.driver_seat.Pilot", pilot)
+    monkeypatch.setattr("agents.robot.steering.control_step.Pilot", pilot)
     states = []
     records = []
     drive = DriverSeat.drive

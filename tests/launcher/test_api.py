@@ -7,13 +7,13 @@ import pytest
 from msgspec import to_builtins
 from typer.testing import CliRunner
 
+from agents.core.records import Planned
 from agents.peer.floor_files import load_floors, save_floors
-from agents.records import Planned
 from launcher.api import ScenarioFault, simulate_scenario
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.broken_moment import moment_at
-from launcher.review.judging.recordings import read_records
+from launcher.review.judging.storage.recordings import read_records
 from launcher.simulate.evaluation.floors import read_floor
 from launcher.simulate.evaluation.hindsight import Hindsight
 from launcher.simulate.virtual_team import simulate

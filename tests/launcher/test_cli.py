@@ -14,11 +14,11 @@ import pytest
 from typer.testing import CliRunner, Result
 
 import maps
-from agents.leading.planner.result import PlanResult
-from agents.leading.planner.team_planner import TeamPlanner
+from agents.leader.planner.result import PlanResult
+from agents.leader.planner.team_planner import TeamPlanner
 from agents.policies.request import PlanRequest
 from launcher.cli import app
-from launcher.review.judging.contacts import Overlap
+from launcher.review.judging.safety.contacts import Overlap
 from planning.environment import Environment
 from planning.map_files.text_file import MOST_CORNERS
 from tests.further import further

@@ -14,12 +14,12 @@ PAGE = ROOT / "docs" / "reference" / "python.md"
 
 PACKAGES = ("agents.", "estimation.", "launcher.", "maps.", "planning.", "protocol.")
 
-DESCRIBED_ELSEWHERE = ("protocol.messages.", "agents.records.")
+DESCRIBED_ELSEWHERE = ("protocol.messages.", "agents.core.records.")
 """Messages have their own pages. For the records of a journal, the manual sends its readers to the module."""
 
 UNLISTED = {
     "agents.mission.Mission": "programs only pass it on to send_order",
-    "agents.tracking.target.Target": "the leader's own state in PlanRequest, whose entry links to the source",
+    "agents.belief.tracking.target.Target": "the leader's own state in PlanRequest, whose entry links to the source",
     "planning.world.world.World": "likewise",
 }
 """The classes that programs can get and that the page lacks. Listing a class would promise all its members."""

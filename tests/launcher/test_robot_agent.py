@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from launcher.review.judging.recordings import stream_records
+from launcher.review.judging.storage.recordings import stream_records
 from tests.launcher.test_cli import refusal, sightline
 
 OF_PERSONS = re.compile(r".{0,40}(?:person|phone|walk|\branging|\branges?\b|\bthey are).{0,40}", re.IGNORECASE)

@@ -2,17 +2,17 @@
 
 import pytest
 
-from agents.optional_planners import OPTIONAL_PLANNERS
+from agents.core.optional_planners import OPTIONAL_PLANNERS
 from launcher.api import ScenarioFault, simulate_scenario
 from launcher.describe.scenario_file.planning_table import Planning
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.reference import page
-from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.report import measure
-from tests.launcher.review.judging.test_holding import advised
+from launcher.review.judging.text.figure_text import tell_figures
+from tests.launcher.review.judging.figures.test_holding import advised
+from tests.launcher.review.judging.figures.test_setbacks import team
+from tests.launcher.review.judging.safety.test_right_of_way import HALL
 from tests.launcher.review.judging.test_report import judge
-from tests.launcher.review.judging.test_right_of_way import HALL
-from tests.launcher.review.judging.test_setbacks import team
 from tests.launcher.review.trace.test_deadlocks import behind, trace_of
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*some positions on this map need")

@@ -13,7 +13,7 @@ import pytest
 from msgspec import to_builtins
 from typer.testing import CliRunner
 
-from agents.records import Decision, Estimate, LogLine, Track
+from agents.core.records import Decision, Estimate, LogLine, Track
 from launcher.api import Location, simulate_scenario, space_of_scenario
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare

@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 import psutil
 import pytest
 
-from agents.scenario_modules import OUR_PACKAGES
+from agents.core.scenario_modules import OUR_PACKAGES
 from tests.figures.live_runs import SIGHTLINE
 from tests.figures.trees import environment_of
 from tests.places import ROOT

@@ -17,13 +17,13 @@ import msgspec
 import pytest
 from typer.testing import CliRunner
 
+from agents.core.records import Taken
+from agents.leader.advice.router_taps import confirmation_of
 from agents.peer.mission_clock import MissionClock
-from agents.records import Taken
-from agents.situation.advice.router_taps import confirmation_of
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
-from launcher.review.judging.recordings import read_records
 from launcher.review.judging.report import Metrics
+from launcher.review.judging.storage.recordings import read_records
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from protocol.carrying.notices import digest_of

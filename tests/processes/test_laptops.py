@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 
-from agents.linux.wifi import WifiSignals
+from agents.hardware.linux.wifi import WifiSignals
 from agents.sensor import MotionReading
 from tests.campaigns.laptops import card
 from tests.campaigns.laptops.judge import Moment, find_mistakes

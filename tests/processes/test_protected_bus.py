@@ -19,10 +19,10 @@ import pytest
 import zenoh
 from msgspec import structs
 
+from agents.core.plug_ins import DriverChoice
 from agents.driver import Pose
 from agents.hardware.loading import build
 from agents.peer.team_identity import identity_of
-from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.network_table import Network
 from launcher.run.hosts.guest_book import GuestBook
 from launcher.run.hosts.host_messages import HostReport, HostWord, PeerThere, meeting_key

@@ -12,7 +12,7 @@ import pytest
 from msgspec import structs
 
 from agents.mission import Mission
-from agents.runtime import WOULD_JOIN_WRONGLY
+from agents.peer.runtime import WOULD_JOIN_WRONGLY
 from protocol.buses.zenoh_bus import free_endpoints
 from protocol.election.promises import encode_promise
 from protocol.messages import Term
@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.processes, pytest.mark.skipif(sys.platform != "linux",
 FORKS = """
 import json, os, resource, sys
 from pathlib import Path
-from agents.runtime import import_all
+from agents.peer.runtime import import_all
 from launcher.run.live.processes import fork_peer
 import_all()
 ended = {}

@@ -22,8 +22,8 @@ from cyclonedds.sub import DataReader
 from cyclonedds.topic import Topic
 from cyclonedds.util import duration
 
+from agents.belief.map_areas import area_of
 from agents.hardware.simulator_clock import SIMULATOR_CLOCK, SimulatorClock
-from agents.mapping.areas import area_of
 from agents.peer.mission_clock import MissionClock
 from agents.ros2.messages import message, message_type
 from agents.ros2.node import Ros2Node

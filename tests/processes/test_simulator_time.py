@@ -9,7 +9,7 @@ from agents.mission import read_mission
 from agents.peer.mission_clock import MissionClock
 from agents.ros2.messages import message
 from agents.ros2.transport import open_node
-from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.watch.console.frames import SimulatorFrame
 from launcher.watch.console.live_team import Operator, join_run

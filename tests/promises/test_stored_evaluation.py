@@ -14,10 +14,10 @@ import msgspec
 import pytest
 from typer.testing import CliRunner
 
-from agents.plug_ins import EstimatorChoice
+from agents.core.plug_ins import EstimatorChoice
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.floor_rooms import FloorRooms
+from launcher.review.judging.locating.floor_rooms import FloorRooms
 from launcher.simulate.evaluation.figures import LOCATING
 from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
 from launcher.simulate.evaluation.range_tap import describe_sites

@@ -12,12 +12,12 @@ import shutil
 import msgspec
 import pytest
 
+from agents.belief.team.standing_orders import StandingOrders
 from agents.mapping.closed_areas import closed_areas
 from agents.mission import read_mission
 from agents.peer.composition import Casting
 from agents.peer.team_identity import identity_of
 from agents.peer.voter_file import VoterFile
-from agents.team.standing_orders import StandingOrders
 from protocol.messages import Instruction, Term
 from protocol.orders.notary import Notary
 from tests.promises.commits import FOLDERS

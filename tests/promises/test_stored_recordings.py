@@ -10,7 +10,7 @@ import subprocess
 import pytest
 
 from launcher.review import read_records
-from launcher.review.judging.recordings import _rerun
+from launcher.review.judging.storage.recordings import _rerun
 from tests.promises.commits import FOLDERS, RUNS
 
 SYNTHETIC = {commit: folder / "recording.rrd" for commit, folder in FOLDERS.items() if commit not in RUNS}

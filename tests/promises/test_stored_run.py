@@ -26,7 +26,7 @@ from typer.testing import CliRunner
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review import read_records
-from launcher.review.judging.recordings import merge
+from launcher.review.judging.storage.recordings import merge
 from launcher.watch.console.recorded_film import RecordedFilm
 from tests.promises.commits import FOLDERS, RUNS
 from tests.promises.stored_json import without_news

@@ -11,7 +11,7 @@ import numpy as np
 
 from launcher.describe.scenario_file.fault_timetable import RELAY, Kill
 from launcher.describe.scenario_file.preparation import Preparation
-from launcher.review.judging.chain_breaks import ways_from
+from launcher.review.judging.breaks.chain_breaks import ways_from
 from launcher.review.judging.report import measure
 from launcher.review.judging.true_links import TrueLinks
 from launcher.review.trace.mission_trace import MissionTrace

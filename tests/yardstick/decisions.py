@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 import numpy as np
 
-from agents.records import Obeyed
+from agents.core.records import Obeyed
 from planning.environment import Environment
 from protocol.messages import Point
 

@@ -12,8 +12,8 @@ import shapely
 from msgspec import structs
 from PIL import Image
 
-from agents.records import Advised, Aimed, Obeyed, Track
-from agents.situation.advice.advice_words import AT_THE_END
+from agents.core.advice_text import AT_THE_END
+from agents.core.records import Advised, Aimed, Obeyed, Track
 from launcher.api import simulate_scenario
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.describe.scenario_file.preparation import prepare
@@ -25,7 +25,7 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import RobotTask
 from tests.figures.furnishing import walled
 from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks
-from tests.launcher.review.judging.test_holding import advised, judge_mission
+from tests.launcher.review.judging.figures.test_holding import advised, judge_mission
 from tests.places import ROOT
 from tests.yardstick import __main__ as command
 from tests.yardstick import measuring, rows

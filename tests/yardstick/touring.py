@@ -11,10 +11,10 @@ from msgspec import structs
 
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.holding import HoldingFigures
-from launcher.review.judging.measured_missions import counted_shares
+from launcher.review.judging.figures.holding import HoldingFigures
+from launcher.review.judging.locating.report_track import measure_tracks
 from launcher.review.judging.report import Metrics, measure
-from launcher.review.judging.report_track import measure_tracks
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.evaluation.progress import WalkRecorder
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import TrackReport

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final, cast
 
+from agents.core.advice_text import PACES
 from agents.driver import AgentDriver, Pose, Scan
 from agents.hardware.simulator_clock import SimulatorClock
 from agents.ros2.agent.options import Ros2PoseOptions
@@ -21,7 +22,6 @@ from agents.ros2.messages import message
 from agents.ros2.scan_topic import ScanTopic
 from agents.ros2.storey_topic import StoreyTopic
 from agents.ros2.transport import open_node
-from agents.situation.advice.advice_words import PACES
 from protocol.messages import Advice, Point
 
 LOCK: Final = "std_msgs/Bool"

@@ -11,7 +11,7 @@ from itertools import pairwise
 from statistics import median
 from typing import Final, NamedTuple
 
-from agents.briefing import POSE_AGE_S
+from agents.core.briefing import POSE_AGE_S
 
 SAME_CLOCK_S: Final = 0.1
 """The robot's clock counts as equal to this machine's clock once any stamp has matched the local time within this

@@ -18,7 +18,7 @@ from collections import deque
 from dataclasses import dataclass
 from typing import Any, Final
 
-from agents.hardware.frames import Place, composed, inverted
+from agents.core.frames import Place, composed, inverted
 from agents.ros2.body_place import DRIFT, KEPT, bound_of, error_of, place_at, place_of, stamp_of
 
 MOMENT_S: Final = 3.0

@@ -17,8 +17,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, Final, cast
 
+from agents.core.frames import Place
 from agents.driver import Pose
-from agents.hardware.frames import Place
 from agents.ros2.body_place import BodyPlace, place_of
 from agents.ros2.graph import GraphNode
 from agents.ros2.locating import robot_clock

@@ -11,8 +11,8 @@ import math
 from collections.abc import Callable
 from typing import Any, Final
 
+from agents.core.frames import Place
 from agents.driver import Pose
-from agents.hardware.frames import Place
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.locating.error_bound import ErrorBound
 from agents.ros2.locating.transforms import FrameLink, Transform, TransformTree

@@ -10,7 +10,7 @@ from __future__ import annotations
 import math
 from typing import Any, Final, NamedTuple
 
-from agents.hardware.frames import Place
+from agents.core.frames import Place
 from agents.hardware.pose_order import is_overtaken
 from agents.ros2.body_place import stamp_of
 

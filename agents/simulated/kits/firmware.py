@@ -12,7 +12,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Mapping
 from typing import ClassVar, Final
 
-from agents.uwb.kit import Role
+from agents.hardware.uwb.kit import Role
 
 
 class Firmware(ABC):

@@ -7,13 +7,13 @@ from collections.abc import Callable, Iterable, Mapping
 from random import Random
 from typing import Final
 
+from agents.core.periodic import Rhythm
+from agents.core.records import LogLine
+from agents.core.role import Effect, Event, Record, Woken
+from agents.hardware.uwb.kit import Role
 from agents.mission import Mission
-from agents.records import LogLine
-from agents.rhythm import Rhythm
-from agents.role import Effect, Event, Record, Woken
 from agents.simulated.kits.firmware import FIRMWARE, Firmware
 from agents.simulated.transponder import Transponder
-from agents.uwb.kit import Role
 from protocol.messages import Point
 
 JITTER_M: Final = 0.01

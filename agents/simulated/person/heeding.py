@@ -7,10 +7,10 @@ from collections import deque
 from collections.abc import Callable
 from typing import Final
 
-from agents.records import Heeded
-from agents.rhythm import EARLY_S
-from agents.role import Effect, Record
-from agents.situation.advice.advice_words import LATE, PACES, REACTS_S, STEP_BACK, WAY_OUT, Counsel
+from agents.core.advice_text import LATE, PACES, REACTS_S, STEP_BACK, WAY_OUT, Counsel
+from agents.core.periodic import EARLY_S
+from agents.core.records import Heeded
+from agents.core.role import Effect, Record
 from protocol.messages import Advice, Point
 
 ROBOT_REACTS_S: Final = 0.1

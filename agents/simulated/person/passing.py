@@ -16,7 +16,7 @@ from typing import Final
 import numpy as np
 import shapely
 
-from agents.briefing import Team
+from agents.core.briefing import Team
 from agents.hardware.path_follower import STANDING, Leg, PathFollower, distance_off
 from agents.mission import PersonTraits
 from planning.environment import Environment

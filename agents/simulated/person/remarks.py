@@ -6,9 +6,9 @@ import math
 from collections import deque
 from collections.abc import Callable, Iterable, Sequence
 
+from agents.core.role import Effect, Event, SendData, Woken
+from agents.leader.advice.leaving_taps import says_leaving
 from agents.mission import Remark
-from agents.role import Effect, Event, SendData, Woken
-from agents.situation.advice.leaving_taps import says_leaving
 from protocol.carrying.channels import MAYDAY, TEXT
 
 

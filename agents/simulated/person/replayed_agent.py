@@ -11,13 +11,13 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import Final
 
-from agents.briefing import Rates
+from agents.belief.team.self_report import SelfReport
+from agents.core.briefing import Rates
+from agents.core.role import Drive, Effect, Event, Heard, Publish, Woken
 from agents.driver import patience_s
 from agents.hardware.path_follower import ARRIVED_M, distance_off
 from agents.mission import PersonTraits, Replay
-from agents.role import Drive, Effect, Event, Heard, Publish, Woken
 from agents.simulated.person.heeding import Heeding
-from agents.team.self_report import SelfReport
 from protocol.messages import Goal, GoalReply, Intent, Point
 
 AHEAD: Final = 64

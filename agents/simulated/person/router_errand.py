@@ -9,10 +9,10 @@ from typing import Final
 
 import numpy as np
 
-from agents.role import DropNode, Effect, Event, SendData, Woken
+from agents.core.advice_text import REACTS_S
+from agents.core.role import DropNode, Effect, Event, SendData, Woken
+from agents.leader.advice.router_taps import confirmation_of
 from agents.simulated.person.tracked_agent import TrackedAgent
-from agents.situation.advice.advice_words import REACTS_S
-from agents.situation.advice.router_taps import confirmation_of
 from planning.environment import Environment
 from planning.paths.polyline import walk
 from planning.world.router_spots import choose_spots

@@ -4,8 +4,8 @@ The team does not direct the person, but they may heed advice (:mod:`agents.simu
 robots that they see (:mod:`agents.simulated.person.passing`). Depending on their manners, they stop, turn round
 (:mod:`agents.simulated.person.whims`) and stray (:mod:`agents.simulated.person.straying`). A person who announces
 publishes position, goal and path. If the agent is a simulated robot, it may publish only its position. A person who
-does not announce publishes only heartbeats, and answers ranging (:mod:`agents.sensing.ranging`). That person's position
-goes only into the recording.
+does not announce publishes only heartbeats, and answers ranging (:mod:`agents.belief.locating.ranging`). That person's
+position goes only into the recording.
 
 The person has three modes:
 
@@ -23,26 +23,26 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Final, Literal
 
-from agents.briefing import Rates
+from agents.belief.locating.lying_detector import AGAIN_S
+from agents.belief.team.self_report import SelfReport
+from agents.core.briefing import Rates
+from agents.core.naming import Naming
+from agents.core.periodic import EARLY_S
+from agents.core.postures import is_on_floor, pace_at
+from agents.core.records import Aimed, Hindered, LogLine
+from agents.core.role import Drive, Effect, Event, Heard, Publish, Record, Woken
+from agents.core.wording import describe_place
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg, PathFollower, Routes, Unreachable
 from agents.mission import Accompanying, OnDemand, PersonTraits, Replay
-from agents.naming import Naming
-from agents.records import Aimed, Hindered, LogLine
-from agents.rhythm import EARLY_S
-from agents.role import Drive, Effect, Event, Heard, Publish, Record, Woken
-from agents.sensing.lying_watch import AGAIN_S
 from agents.simulated.person.barred_way import BarredWay
 from agents.simulated.person.heeding import Heeding
 from agents.simulated.person.passing import Passing
-from agents.simulated.person.postures import is_on_floor, pace_at
 from agents.simulated.person.routine import Routine
 from agents.simulated.person.storey_walk import StoreyWalk
 from agents.simulated.person.straying import Straying
 from agents.simulated.person.way_come import WayCome
 from agents.simulated.person.whims import Whims
-from agents.team.self_report import SelfReport
-from agents.wording import describe_place
 from planning.environment import Environment
 from protocol.keys import AGENT
 from protocol.messages import Goal, GoalReply, Intent, LyingReport, Mode, Point, State

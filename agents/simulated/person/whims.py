@@ -8,7 +8,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.simulated.person.manners import Manners
+from agents.core.manners import Manners
 from protocol.messages import Point
 
 STEP_M: Final = 0.25

@@ -28,6 +28,7 @@ import numpy as np
 from msgspec import structs
 from shapely.geometry.base import BaseGeometry
 
+from agents.core.wording import describe_place
 from agents.policies import constants
 from agents.policies.request import Bids
 from agents.policies.routed_chain import RoutedChain, Stop
@@ -38,7 +39,6 @@ from agents.thesis.deployments.proposals import Proposal
 from agents.thesis.deployments.ranging_places import RangingPlaces
 from agents.thesis.deployments.rollout import Rollout
 from agents.thesis.deployments.spares import Waiting
-from agents.wording import describe_place
 from planning.arrays import Floats
 from planning.cells.decomposition import CellKind
 from planning.cells.mutual_visibility import TooManyCells

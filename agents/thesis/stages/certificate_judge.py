@@ -14,12 +14,12 @@ from collections.abc import Callable
 from functools import lru_cache
 from typing import TypeAlias
 
-from agents.briefing import Briefing, Team
+from agents.belief.team.motion_message import InvalidMotion, to_schedule
+from agents.core.briefing import Briefing, Team
+from agents.core.radio import Radio
+from agents.core.wording import describe_place
 from agents.mission import Mission, brief
-from agents.radio import Radio
-from agents.team.motion_message import InvalidMotion, to_schedule
 from agents.thesis.stages.team_progress import Precedences
-from agents.wording import describe_place
 from planning.certificate import Precedence, certify
 from planning.environment import Environment
 from planning.motion_plan import InvalidSchedule

@@ -12,8 +12,8 @@ from dataclasses import replace
 
 import numpy as np
 
-from agents.briefing import Team
-from agents.team.motion_message import to_motion
+from agents.belief.team.motion_message import to_motion
+from agents.core.briefing import Team
 from agents.thesis.stages.certificate_judge import Judge
 from agents.thesis.stages.movement_authority import Onset
 from planning.arrays import Floats

@@ -20,10 +20,10 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from agents.core.records import Advance
 from agents.hardware.path_follower import ASTRAY_M
-from agents.leading.orders import has_heard
-from agents.leading.plan_timer import allow_for_s as allow_for_s  # programs import it from here
-from agents.records import Advance
+from agents.leader.orders import has_heard
+from agents.leader.plan_timer import allow_for_s as allow_for_s  # programs import it from here
 from agents.thesis.stages.lost_robots import LostRobots
 from agents.thesis.stages.movement_authority import HORIZON_S, MovementAuthority, Onset
 from agents.thesis.stages.stragglers import STILL_M_S, Stragglers
@@ -31,7 +31,7 @@ from planning.arrays import Floats
 from protocol.messages import Authority, OrderedMotion, Point, State
 
 if TYPE_CHECKING:
-    from agents.leading.planner.result import PlannedMotion
+    from agents.leader.planner.result import PlannedMotion
 
 
 FIRST: Final = Authority(epoch=0, leader="", sequence=0)

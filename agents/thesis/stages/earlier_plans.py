@@ -14,9 +14,9 @@ from typing import Final
 
 import numpy as np
 
-from agents.briefing import Team
-from agents.team.latest_reports import LatestReports
-from agents.team.standing_orders import StandingOrders
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.standing_orders import StandingOrders
+from agents.core.briefing import Team
 from agents.thesis.stages.lost_robots import NOBODY, LostWay
 from agents.thesis.stages.movement_authority import way_from
 from planning.arrays import Floats

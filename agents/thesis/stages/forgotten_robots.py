@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 import shapely
 from shapely.ops import substring
 
-from agents.wording import describe_place
+from agents.core.wording import describe_place
 from protocol.messages import OrderedMotion, Point, State
 
 

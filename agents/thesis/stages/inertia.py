@@ -10,8 +10,8 @@ from __future__ import annotations
 import math
 from typing import Final
 
+from agents.core.role import Drive
 from agents.hardware.path_follower import STANDING, Leg
-from agents.role import Drive
 from agents.thesis.stages.tolerance import BodyTolerance
 from protocol.messages import Point
 

@@ -13,28 +13,28 @@ from typing import Final, Literal
 
 from msgspec import structs
 
-from agents.briefing import Briefing
-from agents.leading.operator_desk import HOLD, OperatorDesk
-from agents.leading.orders import is_decision
-from agents.leading.planner.result import PlanResult
-from agents.leading.request_maker import RequestMaker
-from agents.leading.term_of_office import PACE_S, TermOfOffice
+from agents.belief.team.election import Allegiance
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.standing_orders import StandingOrders
+from agents.belief.team.surroundings import OwnBody
+from agents.belief.team.topology import TeamTree
+from agents.core.briefing import Briefing
+from agents.core.periodic import EARLY_S
+from agents.core.records import Advance, Ordered
+from agents.core.role import JobDone, Publish, Record
+from agents.core.wording import describe_hemmed_in
+from agents.leader.operator_instructions import HOLD, OperatorDesk
+from agents.leader.orders import is_decision
+from agents.leader.planner.result import PlanResult
+from agents.leader.request_maker import RequestMaker
+from agents.leader.term import PACE_S, TermOfOffice
 from agents.mission import Mission, brief
 from agents.policies.request import PlanRequest
-from agents.records import Advance, Ordered
-from agents.rhythm import EARLY_S
-from agents.role import JobDone, Publish, Record
-from agents.team.allegiance import Allegiance
-from agents.team.latest_reports import LatestReports
-from agents.team.standing_orders import StandingOrders
-from agents.team.surroundings import OwnBody
-from agents.team.topology import TeamTree
 from agents.thesis.stages.dispatcher import Dispatcher
 from agents.thesis.stages.earlier_plans import EarlierPlans
 from agents.thesis.stages.lost_robots import LostRobots
 from agents.thesis.stages.roll_call import RollCall
 from agents.thesis.stages.setbacks import Setbacks
-from agents.wording import describe_hemmed_in
 from protocol.messages import OrderedMotion, Plan, Point, Term
 
 AGAIN_S: Final = 0.2

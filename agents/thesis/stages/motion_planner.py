@@ -33,13 +33,13 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import numpy as np
 from msgspec import structs
 
-from agents.briefing import Briefing
-from agents.leading.planner.result import Option, PlannedMotion
+from agents.belief.team.motion_level import joined_members
+from agents.belief.team.motion_message import put_off, to_motion
+from agents.core.briefing import Briefing
+from agents.leader.planner.result import Option, PlannedMotion
 from agents.mission import Mission, brief
 from agents.policies.fleet import Fleet, alike
 from agents.policies.whereabouts import Whereabouts
-from agents.team.motion_level import joined_members
-from agents.team.motion_message import put_off, to_motion
 from agents.thesis.deployments.rollout import Haste, Prospect
 from agents.thesis.stages.clear_onset import clear_onset
 from agents.thesis.stages.constants import MOTION

@@ -24,11 +24,11 @@ from typing import Final
 
 from msgspec import structs
 
+from agents.belief.team.motion_message import end_stage, piece
+from agents.core.records import Advance
 from agents.hardware.path_follower import ASTRAY_M, distance_off
 from agents.policies.onset import Discontinuity as Discontinuity
 from agents.policies.onset import Onset as Onset
-from agents.records import Advance
-from agents.team.motion_message import end_stage, piece
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 HORIZON_S: Final = 0.3

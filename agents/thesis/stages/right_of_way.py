@@ -1,8 +1,8 @@
 """The person has the right of way over a robot that drives in stages.
 
 The rule is the same as for robots that steer themselves: a robot always stops before the person can touch its front
-(:mod:`agents.scene.hazards`). But a robot that drives in stages has to keep to its certified path. So it only slows
-down or waits, and never makes way.
+(:mod:`agents.robot.perception.hazards`). But a robot that drives in stages has to keep to its certified path. So it
+only slows down or waits, and never makes way.
 """
 
 from __future__ import annotations
@@ -12,13 +12,13 @@ from dataclasses import replace
 
 import numpy as np
 
-from agents.briefing import Rates
+from agents.core.briefing import Rates
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg, slowed
-from agents.scene.body import SteeredBody
-from agents.scene.hazards import HazardFinder
-from agents.scene.vicinity import Vicinity
-from agents.steering.snapshot import SteeredFloor
+from agents.robot.perception.body import SteeredBody
+from agents.robot.perception.hazards import HazardFinder
+from agents.robot.perception.vicinity import Vicinity
+from agents.robot.steering.snapshot import SteeredFloor
 from planning.guard.limits import yield_to
 from planning.guard.stopping import StoppingTracks, list_speeds, stop_along
 from protocol.messages import Point

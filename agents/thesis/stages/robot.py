@@ -24,17 +24,18 @@ from typing import Final, Literal, Protocol
 
 from msgspec import UNSET, structs
 
-from agents.briefing import Briefing
+from agents.belief.team.election import AT_ONCE_S, Allegiance
+from agents.belief.team.latest_reports import PassOn
+from agents.belief.team.self_report import SelfReport
+from agents.belief.team.standing_orders import StandingOrders, task_of
+from agents.core.briefing import Briefing
+from agents.core.periodic import EARLY_S
+from agents.core.records import LogLine
+from agents.core.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
+from agents.core.wording import describe_place
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg
 from agents.mission import Mission, brief
-from agents.records import LogLine
-from agents.rhythm import EARLY_S
-from agents.role import Compute, Effect, Event, Heard, JobDone, Record, Woken
-from agents.team.allegiance import AT_ONCE_S, Allegiance
-from agents.team.latest_reports import PassOn
-from agents.team.self_report import SelfReport
-from agents.team.standing_orders import StandingOrders, task_of
 from agents.thesis.stages.certificate_judge import Judge
 from agents.thesis.stages.forgotten_robots import object_to_forgotten
 from agents.thesis.stages.inertia import Inertia
@@ -44,7 +45,6 @@ from agents.thesis.stages.stage_follower import StageFollower
 from agents.thesis.stages.team_progress import Precedences
 from agents.thesis.stages.tolerance import BodyTolerance
 from agents.thesis.stages.way_back import WAY_BACK, WayBack
-from agents.wording import describe_place
 from protocol.messages import DeploymentOrder, MapRevision, Mode, OrderedMotion, Point, State, Term
 
 CERTIFICATE: Final = "certificate"

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from agents.briefing import Briefing
+from agents.belief.team.election import Allegiance
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.standing_orders import StandingOrders
+from agents.core.briefing import Briefing
 from agents.policies.roadmap import Roadmap
-from agents.scene.body import SteeredBody
-from agents.scene.hazards import HazardFinder
-from agents.steering.snapshot import SteeredFloor
-from agents.team.allegiance import Allegiance
-from agents.team.latest_reports import LatestReports
-from agents.team.standing_orders import StandingOrders
+from agents.robot.perception.body import SteeredBody
+from agents.robot.perception.hazards import HazardFinder
+from agents.robot.steering.snapshot import SteeredFloor
 from agents.thesis.stages.certificate_judge import certificate_judge, certified_precedences
 from agents.thesis.stages.right_of_way import RightOfWay
 from agents.thesis.stages.robot import Robot

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from agents.leading.orders import has_heard
-from agents.team.latest_reports import LatestReports
-from agents.team.surroundings import OwnBody
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.surroundings import OwnBody
+from agents.leader.orders import has_heard
 from agents.thesis.stages.dispatcher import Dispatcher
 from protocol.messages import Authority, State
 

@@ -10,7 +10,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from typing import Final
 
-from agents.rhythm import EARLY_S
+from agents.core.periodic import EARLY_S
 from protocol.messages import NamedEdge
 from protocol.tree.topologies import links_of
 

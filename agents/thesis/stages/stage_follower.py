@@ -10,9 +10,9 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable
 
+from agents.belief.team.motion_message import InvalidMotion, check, end_stage, piece
+from agents.core.role import Compute
 from agents.hardware.path_follower import PASSED_M, STANDING, Leg, distance_off, nearest_between, passed, straight_to
-from agents.role import Compute
-from agents.team.motion_message import InvalidMotion, check, end_stage, piece
 from agents.thesis.stages.retreat import Retreat, Terms
 from agents.thesis.stages.team_progress import Precedences, TeamProgress
 from agents.thesis.stages.tolerance import EXACT, BodyTolerance

@@ -6,9 +6,9 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from functools import cached_property
 
-from agents.leading.planner.plausibility import PlausibleRequest, make_plausible
-from agents.leading.planner.result import Option, PlanResult, last_relay, with_sent_robots
-from agents.leading.planner.team_planner import STEPS, Draft, Step, TeamPlanner
+from agents.leader.planner.plausibility import PlausibleRequest, make_plausible
+from agents.leader.planner.result import Option, PlanResult, last_relay, with_sent_robots
+from agents.leader.planner.team_planner import STEPS, Draft, Step, TeamPlanner
 from agents.policies.request import PlanRequest
 from agents.policies.situation import Situation
 from agents.thesis.stages.certificate_judge import certificate_judge

@@ -17,7 +17,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from agents.briefing import RobotTraits
+from agents.core.briefing import RobotTraits
 from agents.hardware.path_follower import ASTRAY_M, PASSED_M
 
 

@@ -17,7 +17,7 @@ from typing import Final
 
 import shapely
 
-from agents.team.motion_message import end_stage
+from agents.belief.team.motion_message import end_stage
 from protocol.messages import MemberWay, OrderedMotion, Point
 
 APART: Final = 1.01

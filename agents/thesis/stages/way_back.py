@@ -16,9 +16,9 @@ from collections.abc import Iterable, Mapping
 from itertools import pairwise
 from typing import Final
 
+from agents.belief.team.motion_message import piece
+from agents.core.role import Compute, JobDone
 from agents.hardware.path_follower import STANDING, Leg, distance_off, straight_to
-from agents.role import Compute, JobDone
-from agents.team.motion_message import piece
 from agents.thesis.stages.certificate_judge import Judge
 from agents.thesis.stages.tolerance import BodyTolerance
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress

@@ -5,8 +5,8 @@ from __future__ import annotations
 import math
 from collections.abc import Iterator
 
-from agents.hardware.simulated_battery import CHARGES_WITHIN_M
-from agents.leading.batteries.reserve import least_battery_s
+from agents.core.briefing import CHARGES_WITHIN_M
+from agents.leader.batteries.reserve import least_battery_s
 from agents.mission import Mission
 
 

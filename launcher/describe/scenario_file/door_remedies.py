@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 
-from agents.briefing import Team
+from agents.core.briefing import Team
 from launcher.describe.scenario_file.robot_tables import least_door_margin_m
 from planning.world.door_radii import DoorRadii
 

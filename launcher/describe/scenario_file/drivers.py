@@ -9,7 +9,8 @@ from pathlib import Path
 
 from msgspec import json
 
-from agents.blame import FailedPolicy, PolicyEnded, locate
+from agents.core.plug_ins import FORESIGHT, TRACK, DriverChoice, EstimatorChoice, PolicyChoice, UnfitPlugIn
+from agents.core.user_tracebacks import FailedPolicy, PolicyEnded, locate
 from agents.estimators.loading import check_estimator
 from agents.hardware.loading import (
     BUILT_IN,
@@ -27,7 +28,6 @@ from agents.hardware.loading import (
 )
 from agents.hardware.zenoh_driver import AGENT_PORT
 from agents.mission import Mission
-from agents.plug_ins import FORESIGHT, TRACK, DriverChoice, EstimatorChoice, PolicyChoice, UnfitPlugIn
 from agents.policies.checked_posts import UnfitPosts
 from agents.policies.loading import check_policy, stated_abilities
 from launcher.describe.scenario_file.robot_tables import drivers_of

@@ -15,7 +15,7 @@ from planning.map_files.grid_file import GRID_SOURCE
 from planning.world.door_radii import OUTLINE_M
 
 if TYPE_CHECKING:
-    from agents.briefing import Team
+    from agents.core.briefing import Team
     from launcher.describe.scenario_file.ground import Ground
     from launcher.describe.scenario_file.preparation import Preparation
 

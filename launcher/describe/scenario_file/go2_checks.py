@@ -10,8 +10,8 @@ from typing import Any, Final, TypeVar
 
 from msgspec import structs
 
+from agents.core.plug_ins import DriverChoice
 from agents.hardware.profiles import GO2_TIMEOUT_S, PROFILES
-from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.robot_tables import ROS_2, OwnTable, Robots
 from launcher.describe.scenario_file.scenario import Scenario
 from planning.footprint import Box, enclosing_radius_m

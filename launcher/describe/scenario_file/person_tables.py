@@ -9,8 +9,8 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta
 
+from agents.core.manners import Manners
 from agents.mission import Remark
-from agents.simulated.person.manners import Manners
 from launcher.describe.scenario_file.robot_tables import Error, Metres, Speed
 from protocol.keys import is_name
 from protocol.messages import Point

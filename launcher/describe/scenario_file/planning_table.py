@@ -8,8 +8,8 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from agents.optional_planners import ALL, OPTIONAL_PLANNERS
-from agents.plug_ins import FORESIGHT
+from agents.core.optional_planners import ALL, OPTIONAL_PLANNERS
+from agents.core.plug_ins import FORESIGHT
 from launcher.describe.scenario_file.robot_tables import Metres
 
 ALWAYS_ON: Final = ("guard", "reserved areas", "ground", "plausibility", "operator", "orders", "battery", "policy")

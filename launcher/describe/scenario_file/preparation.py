@@ -14,9 +14,13 @@ from pathlib import Path
 
 from msgspec import structs
 
-from agents.blame import PolicyEnded
+from agents.belief.locating.warm_up import rehearse
+from agents.belief.tracking.target import Target
+from agents.core.mission_seed import seeded
+from agents.core.plug_ins import DriverChoice, PolicyChoice, is_users
+from agents.core.user_tracebacks import PolicyEnded
+from agents.core.wheel_limits import BUILT_IN_LIMITS
 from agents.hardware.loading import load, takes_only_paths
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS
 from agents.mission import (
     Accompanying,
     Behaviour,
@@ -34,17 +38,13 @@ from agents.mission import (
     Wandering,
     brief,
 )
-from agents.mission_seed import seeded
 from agents.peer.composition import Casting
 from agents.peer.planners import roadmap_for
-from agents.plug_ins import DriverChoice, PolicyChoice, is_users
 from agents.policies import constants
 from agents.policies.loading import DEFAULT, policy_of
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.sensing.rehearsal import rehearse
-from agents.tracking.target import Target
 from launcher.describe.scenario_file.battery_checks import check_batteries
 from launcher.describe.scenario_file.channels_table import channels_of
 from launcher.describe.scenario_file.drivers import blaming_policy, checked_drivers, checked_estimator, checked_policy

@@ -11,8 +11,8 @@ from typing import Annotated, Any, Final, Literal
 import msgspec
 from msgspec import Meta
 
-from agents.briefing import SHORTEST_M, Tag
-from agents.plug_ins import TRACK
+from agents.core.briefing import SHORTEST_M, Tag
+from agents.core.plug_ins import TRACK
 
 Readings = Annotated[float, Meta(ge=-100, le=100)] | dict[str, Annotated[float, Meta(ge=-100, le=100)]]
 """One number for all radios, or a number for each peer whose radio differs."""

@@ -21,12 +21,12 @@ from typing import Any, Final, get_args
 import msgspec
 from msgspec import inspect as types
 
+from agents.core.manners import Manners
+from agents.core.postures import Posture
 from agents.mission import GeographicAnchor, Remark
 from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.options import Ros2Options
 from agents.ros2.ranging.topics import RangeTable
-from agents.simulated.person.manners import Manners
-from agents.simulated.person.postures import Posture
 from launcher.describe.scenario_file.fault_timetable import Fault
 from launcher.describe.scenario_file.network_table import Network
 from launcher.describe.scenario_file.person_tables import Agent

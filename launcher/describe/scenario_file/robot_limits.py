@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, Final
 
+from agents.core.plug_ins import DriverChoice
+from agents.core.scanner_limits import ScannerLimits
+from agents.core.wheel_limits import BUILT_IN_LIMITS, USUAL_DELAY, WheelLimits
 from agents.hardware.profiles import PROFILES, ROS_TIMEOUT_S
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, USUAL_DELAY, WheelLimits
-from agents.plug_ins import DriverChoice
-from agents.scanner_limits import ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2, Robots, wheel_speed_m_s
 
 PATH_CANCEL_S: Final = 0.55

@@ -8,7 +8,9 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import Meta
 
-from agents.briefing import CHARGE_S, LEAST_PACE, MATCHED_M
+from agents.core.briefing import CHARGE_S, LEAST_PACE, MATCHED_M
+from agents.core.scanner_limits import ScanModel
+from agents.core.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
 from agents.hardware.profiles import (
     PROFILES,
     ROS_2_DRIVER,
@@ -18,8 +20,6 @@ from agents.hardware.profiles import (
     RobotProfile,
 )
 from agents.hardware.profiles import ProfileName as ProfileName
-from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, OFF_M
-from agents.scanner_limits import ScanModel
 from launcher.wording import counted
 from planning.building_limits import CLIMB_M_S
 from planning.footprint import Footprint

@@ -10,7 +10,7 @@
 ``logs/``          the output of the processes, one file per peer
 ``promises/``      the votes that each voter must remember after a restart
 ``clocks/``        when mission time began, by each machine's clock (:mod:`agents.peer.mission_clock`)
-``bodies``         where each body stands (:mod:`agents.simulated.body_places`)
+``bodies``         where each body stands (:mod:`agents.simulated.bodies.body_places`)
 ``links``          the injected faults of the links (:mod:`protocol.buses.link_faults`)
 ``control``        socket for ``sightline fault``, while the run lasts
 ``console``        address of the console, if one was asked for (:mod:`launcher.watch.console`)

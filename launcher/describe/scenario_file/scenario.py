@@ -19,10 +19,10 @@ import msgspec
 from msgspec import Meta
 
 import maps
-from agents.hardware.wheel_limits import OFF_M
+from agents.core.naming import Naming
+from agents.core.plug_ins import FORESIGHT
+from agents.core.wheel_limits import OFF_M
 from agents.mission import GeographicAnchor, Remark, margin_of
-from agents.naming import Naming
-from agents.plug_ins import FORESIGHT
 from launcher.describe.scenario_file.channels_table import find_channels_fault
 from launcher.describe.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
 from launcher.describe.scenario_file.footprint_key import BadFootprint, with_footprint

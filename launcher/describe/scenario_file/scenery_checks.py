@@ -9,8 +9,8 @@ from pathlib import Path
 
 import shapely
 
+from agents.core.plug_ins import UnfitPlugIn
 from agents.mission import Mission, PersonTraits, Replay
-from agents.plug_ins import UnfitPlugIn
 from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.physics import SimulatorFault
 from agents.simulated.scenery import Scenery, SimulatorChoice, Thing

@@ -10,14 +10,14 @@ from typing import Annotated, Any, Final, cast
 import msgspec
 from msgspec import Meta, json
 
+from agents.core.plug_ins import SensorChoice, UnfitPlugIn
 from agents.driver import Driver
 from agents.hardware.loading import load
+from agents.hardware.uwb.kits import KITS
 from agents.mission import Mission, brief
 from agents.peer.peer_sensors import sensor_team
 from agents.peer.sensor_loading import BUILT_IN, MEASURES, check_sensor, load_sensor, offers
-from agents.plug_ins import SensorChoice, UnfitPlugIn
 from agents.sensor import Sensor
-from agents.uwb.kits import KITS
 from launcher.describe.scenario_file.scenario import BASE, Scenario, ScenarioFault
 
 

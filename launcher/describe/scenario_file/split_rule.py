@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from agents.core.wording import list_robots
 from agents.mission import Mission, brief
-from agents.wording import list_robots
 
 
 def describe_split_rule(mission: Mission) -> list[str]:

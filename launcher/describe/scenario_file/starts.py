@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 import shapely
 
-from agents.plug_ins import FORESIGHT
+from agents.core.plug_ins import FORESIGHT
 from launcher.describe.scenario_file.ground import Ground, named, start_ground
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import counted

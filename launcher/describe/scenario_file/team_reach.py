@@ -11,11 +11,11 @@ import numpy as np
 import shapely
 from msgspec import structs
 
-from agents.briefing import Team
+from agents.belief.links.known_radio import map_of
+from agents.core.briefing import Team
 from agents.mission import Mission, brief
 from agents.peer.planners import roadmap_for
 from agents.policies.roadmap import Roadmap
-from agents.team.known_radio import map_of
 from launcher.describe.scenario_file.radio_table import Radio
 from launcher.describe.scenario_file.storey_reach import are_driven
 from launcher.wording import counted

@@ -240,7 +240,7 @@ def _describe_choices(
     tours: bool,
 ) -> tuple[str, ...]:
     """Sentences on what was chosen for a first scenario. ``why`` is the reason that follows the number of robots."""
-    from agents.wording import describe_position
+    from agents.core.wording import describe_position
     from launcher.describe.starter.in_the_way import describe_obstruction
 
     base, start = (describe_position(one, floor.rooms) for one in (scenario.base.position, scenario.agent.start))

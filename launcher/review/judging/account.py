@@ -14,19 +14,19 @@ from typing import Final
 import numpy as np
 
 from agents.mission import Mission
-from agents.peer.recording.recorder import RerunRecorder
-from agents.peer.recording.recorder_account import Condition
-from agents.peer.recording.recorder_measured import MeasuredDrawing
-from launcher.review.judging.believed_path import BelievedPath
-from launcher.review.judging.chain_breaks import ways_from
-from launcher.review.judging.connection import members_with
-from launcher.review.judging.measured_links import MeasuredLinks
-from launcher.review.judging.mission_events import list_events, true_position
+from agents.reporting.recording.recorder import RerunRecorder
+from agents.reporting.recording.recorder_account import Condition
+from agents.reporting.recording.recorder_measured import MeasuredDrawing
+from launcher.review.judging.breaks.believed_path import BelievedPath
+from launcher.review.judging.breaks.chain_breaks import ways_from
+from launcher.review.judging.breaks.connection import members_with
+from launcher.review.judging.breaks.measured_links import MeasuredLinks
 from launcher.review.judging.radio_hops import record_hops
 from launcher.review.judging.referee import record_verdicts
 from launcher.review.judging.report import Metrics, add_routers, sample
+from launcher.review.judging.text.mission_events import list_events, true_position
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.judging.true_links import TrueLinks
-from launcher.review.judging.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.environment.named_rooms import room_at
@@ -98,8 +98,8 @@ def follow_team(
 ) -> Iterator[tuple[float, dict[str, Condition], list[tuple[Point, ...]]]]:
     """Yield the middle of each control period, the peers' conditions, and the true chain to each person in contact.
 
-    These are the moments and the links by which :func:`launcher.review.judging.report.measure` judges. A chain has the
-    fewest hops. A peer has no condition before its first record. A person has no condition while outside.
+    These are the moments and the links by which :func:`launcher.review.judging.report.measure` judges. A chain
+    has the fewest hops. A peer has no condition before its first record. A person has no condition while outside.
     """
     trails = trace.trails
     links = TrueLinks(trace, environment)

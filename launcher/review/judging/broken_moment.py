@@ -13,9 +13,9 @@ from protocol.keys import AGENT
 from protocol.messages import Point
 
 if TYPE_CHECKING:
-    from launcher.review.judging.believed_path import BelievedPath
-    from launcher.review.judging.measured_breaks import MeasuredBreak
-    from launcher.review.judging.measured_links import MeasuredLinks
+    from launcher.review.judging.breaks.believed_path import BelievedPath
+    from launcher.review.judging.breaks.measured_breaks import MeasuredBreak
+    from launcher.review.judging.breaks.measured_links import MeasuredLinks
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
     from planning.environment import Environment

@@ -13,12 +13,12 @@ from msgspec import json, structs
 
 from agents.mission import Mission
 from agents.peer.floor_files import load_floors, load_scenery
-from agents.peer.recording.recorder import REFEREE, RerunRecorder
+from agents.reporting.recording.recorder import REFEREE, RerunRecorder
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.review.judging.account import record_account
-from launcher.review.judging.recordings import merge, stream_records
-from launcher.review.judging.refuted_motions import refuted_motions
 from launcher.review.judging.report import Metrics, measure
+from launcher.review.judging.safety.refuted_motions import refuted_motions
+from launcher.review.judging.storage.recordings import merge, stream_records
 from launcher.review.trace.kept_records import KeptRecords
 from launcher.review.trace.lean_records import without_drawings
 from launcher.review.trace.mission_trace import MissionTrace

@@ -13,7 +13,7 @@ from typing import Final
 import shapely
 from msgspec import structs
 
-from agents.situation.shown_floor import ShownFloor
+from agents.reporting.shown_floor import ShownFloor
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from planning.environment import Environment
 from planning.environment.building_floor import LANDING_M, BuildingFloor

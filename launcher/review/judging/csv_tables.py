@@ -14,15 +14,15 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final, TypeAlias
 
+from agents.core.records import AnyRecord, Connectivity, Told, Track
 from agents.estimators.checked_estimator import region_of
 from agents.mission import Mission
-from agents.peer.recording.recorder import REFEREE
-from agents.records import AnyRecord, Connectivity, Told, Track
-from agents.situation.map_report import rebuild
+from agents.reporting.map_report import rebuild
+from agents.reporting.recording.recorder import REFEREE
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import MeasuredRun, recorded
-from launcher.review.judging.recordings import read_setting, stream_records
 from launcher.review.judging.referee import judge
+from launcher.review.judging.storage.recordings import read_setting, stream_records
 from launcher.review.trace.contact_spells import LASTS_S
 from planning.space import Space
 from protocol.messages import ChainReport, EstimateReport, EstimatorReport, LikelyRoom, Point

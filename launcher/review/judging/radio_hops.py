@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from agents.peer.recording.recorder import RerunRecorder
-from agents.peer.recording.recorder_radio import Hops
+from agents.reporting.recording.recorder import RerunRecorder
+from agents.reporting.recording.recorder_radio import Hops
 from launcher.review.judging.report import add_routers, sample
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Point

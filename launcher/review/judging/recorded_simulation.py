@@ -7,12 +7,12 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from launcher.review.judging.recorded_setting import SETTING, Setting
 from launcher.review.judging.report import Metrics, measure
-from launcher.review.judging.told_breaks import BREAKS
+from launcher.review.judging.storage.recorded_setting import SETTING, Setting
+from launcher.review.judging.storage.told_breaks import BREAKS
 
 if TYPE_CHECKING:
-    from agents.peer.recording.recorder import Recorder
+    from agents.reporting.recording.recorder import Recorder
     from launcher.describe.scenario_file.preparation import Preparation
     from launcher.review.trace.mission_trace import MissionTrace
 
@@ -38,9 +38,9 @@ def record_simulation(
         trace = live(None)
         return trace, measure(trace, preparation.environment)
 
-    from agents.peer.recording.recorder import RerunRecorder
+    from agents.reporting.recording.recorder import RerunRecorder
     from launcher.review.judging.account import record_account
-    from launcher.review.judging.mission_events import list_told_breaks
+    from launcher.review.judging.text.mission_events import list_told_breaks
 
     mission = preparation.mission
     environment = preparation.environment

@@ -11,10 +11,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 import numpy as np
 from msgspec.structs import replace
 
-from agents.peer.recording.recorder import REFEREE, Recorder
-from agents.records import Connectivity
-from agents.team.network import describe_network
-from launcher.review.judging.connection import members_with
+from agents.belief.links.network import describe_network
+from agents.core.records import Connectivity
+from agents.reporting.recording.recorder import REFEREE, Recorder
+from launcher.review.judging.breaks.connection import members_with
 from launcher.review.judging.report import add_routers, sample
 from launcher.review.judging.true_links import TrueLinks
 from launcher.review.trace.mission_trace import MissionTrace

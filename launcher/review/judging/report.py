@@ -14,54 +14,59 @@ import msgspec
 import numpy as np
 from msgspec import structs
 
+from agents.belief.team.motion_level import AGENT, CHAIN, TEAM, certified_level
+from agents.belief.team.self_report import silence_s
+from agents.core.naming import Naming
+from agents.core.plug_ins import TRACK
 from agents.mission import FIRST_RULES, SECOND_RULES
-from agents.naming import Naming
-from agents.plug_ins import TRACK
-from agents.team.motion_level import AGENT, CHAIN, TEAM, certified_level
-from agents.team.self_report import silence_s
-from launcher.review.judging.bystander_contacts import (
+from launcher.review.judging.breaks.chain_breaks import (
+    ChainBreak,
+    explain_break,
+    find_breaks,
+)
+from launcher.review.judging.breaks.connection import ContactSeries, members_with
+from launcher.review.judging.breaks.connection import Shares as Shares
+from launcher.review.judging.breaks.injected_faults import InjectedFault, list_injected_faults
+from launcher.review.judging.breaks.measured_breaks import MeasuredBreak
+from launcher.review.judging.breaks.measured_contact import (
+    MeasuredContact,
+    ReportedContact,
+    as_reported,
+    measure_contact,
+)
+from launcher.review.judging.breaks.message_outages import MessageOutage, find_outages
+from launcher.review.judging.figures.holding import HoldingFigures, measure_holding
+from launcher.review.judging.figures.log_events import WarningKind, describe_first, find_events, group_by_kind
+from launcher.review.judging.figures.report_alarms import RaisedAlarm, list_alarms
+from launcher.review.judging.figures.report_channel import ChannelFigures, measure_channel
+from launcher.review.judging.figures.report_crew import PersonFigures, measure_person
+from launcher.review.judging.figures.report_faults import RoleFault, TimedFault, list_faults, list_role_faults
+from launcher.review.judging.figures.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
+from launcher.review.judging.figures.report_lateness import LatenessFigures, measure_lateness
+from launcher.review.judging.figures.report_orders import GivenOrder, list_orders
+from launcher.review.judging.figures.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
+from launcher.review.judging.figures.report_trees import SettledProposal, settled_proposals
+from launcher.review.judging.figures.setbacks import Setback, find_setbacks
+from launcher.review.judging.locating.report_estimate import EstimateFigures, failures_of, measure_estimates
+from launcher.review.judging.locating.report_locating import LocatingFigures, measure_locating
+from launcher.review.judging.locating.report_track import TrackFigures, measure_tracks
+from launcher.review.judging.safety.bystander_contacts import (
     BystanderContact,
     bystander_failures,
     find_bystander_contacts,
     passer_by_failures,
 )
-from launcher.review.judging.chain_breaks import (
-    ChainBreak,
-    explain_break,
-    find_breaks,
-)
-from launcher.review.judging.connection import ContactSeries, members_with
-from launcher.review.judging.connection import Shares as Shares
-from launcher.review.judging.contacts import Overlap, find_agent_contacts, find_overlaps
-from launcher.review.judging.hits import describe_hits
-from launcher.review.judging.holding import HoldingFigures, measure_holding
-from launcher.review.judging.injected_faults import InjectedFault, list_injected_faults
-from launcher.review.judging.log_events import WarningKind, describe_first, find_events, group_by_kind
-from launcher.review.judging.measured_breaks import MeasuredBreak
-from launcher.review.judging.measured_contact import MeasuredContact, ReportedContact, as_reported, measure_contact
-from launcher.review.judging.message_outages import MessageOutage, find_outages
-from launcher.review.judging.report_alarms import RaisedAlarm, list_alarms
-from launcher.review.judging.report_channel import ChannelFigures, measure_channel
-from launcher.review.judging.report_crew import PersonFigures, measure_person
-from launcher.review.judging.report_estimate import EstimateFigures, failures_of, measure_estimates
-from launcher.review.judging.report_faults import RoleFault, TimedFault, list_faults, list_role_faults
-from launcher.review.judging.report_hold_ups import PersonHoldUp, list_hold_ups, longest_of
-from launcher.review.judging.report_lateness import LatenessFigures, measure_lateness
-from launcher.review.judging.report_locating import LocatingFigures, measure_locating
-from launcher.review.judging.report_orders import GivenOrder, list_orders
-from launcher.review.judging.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
-from launcher.review.judging.report_track import TrackFigures, measure_tracks
-from launcher.review.judging.report_trees import SettledProposal, settled_proposals
-from launcher.review.judging.setbacks import Setback, find_setbacks
-from launcher.review.judging.stair_conduct import judge_stairs
-from launcher.review.judging.trampling import find_trampling
-from launcher.review.judging.true_links import TrueLinks
-from launcher.review.judging.wall_contacts import (
+from launcher.review.judging.safety.contacts import Overlap, find_agent_contacts, find_overlaps
+from launcher.review.judging.safety.hits import describe_hits
+from launcher.review.judging.safety.stair_conduct import judge_stairs
+from launcher.review.judging.safety.trampling import find_trampling
+from launcher.review.judging.safety.wall_contacts import (
     WallContact,
     find_thing_contacts,
     find_wall_contacts,
     reported_collisions,
 )
+from launcher.review.judging.true_links import TrueLinks
 from launcher.review.trace.acting_leaders import ActingInterval
 from launcher.review.trace.charges import BatteryFigures, measure_batteries
 from launcher.review.trace.contact_spells import find_beginning_s

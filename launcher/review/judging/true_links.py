@@ -13,7 +13,7 @@ from itertools import combinations
 
 import numpy as np
 
-from agents.records import Mishap
+from agents.core.records import Mishap
 from agents.simulated.changing_floor import ChangingFloor
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.arrays import Bools, Floats

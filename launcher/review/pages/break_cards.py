@@ -6,20 +6,20 @@ from collections.abc import Iterator, Mapping, Sequence
 from html import escape
 from typing import TYPE_CHECKING, Final
 
-from launcher.review.judging.break_words import word_break
+from launcher.review.judging.breaks.chain_breaks import ChainBreak
+from launcher.review.judging.breaks.measured_breaks import MeasuredBreak
 from launcher.review.judging.broken_moment import measured_moment, moment_at
-from launcher.review.judging.chain_breaks import ChainBreak
-from launcher.review.judging.contact_breaks import Break
-from launcher.review.judging.measured_breaks import MeasuredBreak
+from launcher.review.judging.figures.contact_breaks import Break
+from launcher.review.judging.text.break_text import word_break
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.moment_picture import STOREY_KEY, draw_moment, explain_moment
 from launcher.review.pages.page_text import as_html, as_sentence
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.review.judging.believed_path import BelievedPath
+    from launcher.review.judging.breaks.believed_path import BelievedPath
+    from launcher.review.judging.breaks.measured_links import MeasuredLinks
     from launcher.review.judging.conclusion import MeasuredRun
-    from launcher.review.judging.measured_links import MeasuredLinks
 
 MOST_PICTURED: Final = 24
 """Greatest number of breaks that get a picture. The longest breaks get a picture, and the other breaks are only

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING
 import numpy as np
 import shapely
 
-from agents.situation.shown_coverage import covered_floor, lossy_floor
-from agents.team.known_radio import map_of
-from agents.wording import describe_position
+from agents.belief.links.known_radio import map_of
+from agents.core.wording import describe_position
+from agents.reporting.shown_coverage import covered_floor, lossy_floor
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import draw_peer
 from launcher.review.pages.page_text import as_html

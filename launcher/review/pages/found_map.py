@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 import shapely
 
-from agents.mapping.areas import STOPS_ONLY_WHEELS
-from agents.situation.shown_floor import ShownFloor
+from agents.belief.map_areas import STOPS_ONLY_WHEELS
+from agents.reporting.shown_floor import ShownFloor
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.wording import counted
 from planning.world.start_floor import has_plan

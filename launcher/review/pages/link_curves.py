@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from launcher.review.judging.measured_links import STEP_S, LinkSeries, MeasuredLinks
+from launcher.review.judging.breaks.measured_links import STEP_S, LinkSeries, MeasuredLinks
 from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.review.judging.contact_breaks import Break
+    from launcher.review.judging.figures.contact_breaks import Break
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.arrays import Bools, Floats
 

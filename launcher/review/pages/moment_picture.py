@@ -9,9 +9,9 @@ from typing import Final
 
 import numpy as np
 
-from agents.naming import PERSONS, Naming
+from agents.core.naming import PERSONS, Naming
+from launcher.review.judging.breaks.chain_breaks import ways_from
 from launcher.review.judging.broken_moment import SHOWN_S, BrokenMoment
-from launcher.review.judging.chain_breaks import ways_from
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of

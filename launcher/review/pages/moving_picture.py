@@ -18,11 +18,11 @@ import resvg_py
 import shapely
 from PIL import Image
 
-from agents.naming import Naming
+from agents.core.naming import Naming
 from launcher.review.judging.account import follow_team
-from launcher.review.judging.break_words import name_cause, name_closers
-from launcher.review.judging.chain_breaks import ChainBreak
-from launcher.review.judging.contact_breaks import Break
+from launcher.review.judging.breaks.chain_breaks import ChainBreak
+from launcher.review.judging.figures.contact_breaks import Break
+from launcher.review.judging.text.break_text import name_cause, name_closers
 from launcher.review.pages.label_layout import BOLD, Box, LabelLayout
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of

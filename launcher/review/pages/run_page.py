@@ -7,10 +7,13 @@ from datetime import UTC, datetime
 from html import escape
 from typing import TYPE_CHECKING
 
-from launcher.review.judging.believed_path import BelievedPath
-from launcher.review.judging.break_words import name_cause
-from launcher.review.judging.contact_breaks import list_breaks
-from launcher.review.judging.figures_in_words import (
+from launcher.review.judging.breaks.believed_path import BelievedPath
+from launcher.review.judging.breaks.measured_contact import describe_evidence, name_truth
+from launcher.review.judging.breaks.measured_links import MeasuredLinks
+from launcher.review.judging.figures.contact_breaks import list_breaks
+from launcher.review.judging.figures.report_alarms import describe_length
+from launcher.review.judging.text.break_text import name_cause
+from launcher.review.judging.text.figure_text import (
     CHANGES,
     CHANGES_NOTE,
     LIVE_LOGS,
@@ -23,11 +26,8 @@ from launcher.review.judging.figures_in_words import (
     tell_shares,
     tell_succession,
 )
-from launcher.review.judging.measured_contact import describe_evidence, name_truth
-from launcher.review.judging.measured_links import MeasuredLinks
-from launcher.review.judging.measured_missions import counted_shares
-from launcher.review.judging.report_alarms import describe_length
-from launcher.review.judging.verdict_person import built_in_answers
+from launcher.review.judging.text.measured_missions import counted_shares
+from launcher.review.judging.text.verdict_person import built_in_answers
 from launcher.review.pages.break_cards import BreakCards
 from launcher.review.pages.coverage_picture import draw_coverage, write_survey
 from launcher.review.pages.found_map import FoundMap

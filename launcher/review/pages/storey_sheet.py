@@ -8,7 +8,7 @@ from html import escape
 import numpy as np
 import shapely
 
-from agents.peer.recording.storey_marks import frame_bounds, from_below, mark_storey
+from agents.reporting.recording.storey_marks import frame_bounds, from_below, mark_storey
 from launcher.review.pages.label_layout import Box
 from launcher.review.pages.map_sheet import AROUND_M, LONG_SIDE, MapSheet
 from planning.arrays import Floats

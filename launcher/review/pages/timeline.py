@@ -11,20 +11,20 @@ from typing import TYPE_CHECKING, Final, TypeVar
 
 import numpy as np
 
-from launcher.review.judging.believed_path import estimates_of_one
-from launcher.review.judging.break_words import word_break
-from launcher.review.judging.chain_breaks import ChainBreak
-from launcher.review.judging.report_alarms import RaisedAlarm, describe_alarm
+from launcher.review.judging.breaks.believed_path import estimates_of_one
+from launcher.review.judging.breaks.chain_breaks import ChainBreak
+from launcher.review.judging.figures.report_alarms import RaisedAlarm, describe_alarm
+from launcher.review.judging.text.break_text import word_break
 from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
 from launcher.review.trace.contact_spells import list_spells
 from launcher.review.trace.published_tracks import name_likeliest, tracks_of
 from launcher.wording import is_named
 
 if TYPE_CHECKING:
-    from agents.records import Estimate, Mishap
-    from launcher.review.judging.contact_breaks import Break
+    from agents.core.records import Estimate, Mishap
+    from launcher.review.judging.figures.contact_breaks import Break
+    from launcher.review.judging.figures.report_crew import PersonFigures
     from launcher.review.judging.report import Metrics
-    from launcher.review.judging.report_crew import PersonFigures
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.arrays import Floats
 

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from agents.peer.recording.margin_grades import GRADE_LABELS
-from agents.team.self_report import silence_s
+from agents.belief.team.self_report import silence_s
+from agents.reporting.recording.margin_grades import GRADE_LABELS
 from launcher.review.pages.label_layout import Box, LabelLayout
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import RADIUS, draw_peer
@@ -22,9 +22,9 @@ from launcher.review.trace.published_tracks import tracks_of
 from launcher.wording import named_persons
 
 if TYPE_CHECKING:
-    from launcher.review.judging.believed_path import BelievedPath
-    from launcher.review.judging.contact_breaks import Break
-    from launcher.review.judging.measured_links import MeasuredLinks
+    from launcher.review.judging.breaks.believed_path import BelievedPath
+    from launcher.review.judging.breaks.measured_links import MeasuredLinks
+    from launcher.review.judging.figures.contact_breaks import Break
     from launcher.review.pages.found_map import FoundMap
     from launcher.review.trace.mission_trace import MissionTrace, Trail
     from planning.environment import Environment

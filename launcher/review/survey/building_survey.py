@@ -8,11 +8,11 @@ from typing import Final, Literal
 
 import numpy as np
 
-from agents.leading.radio_survey import MOST_READINGS
-from agents.leading.reading_book import ReadingBook
+from agents.belief.links.known_radio import message_of
+from agents.leader.link_readings import ReadingBook
+from agents.leader.radio_survey import MOST_READINGS
 from agents.mission import Mission
-from agents.team.known_radio import message_of
-from launcher.review.judging.report_alarms import list_alarms
+from launcher.review.judging.figures.report_alarms import list_alarms
 from launcher.review.survey.link_histories import list_histories
 from launcher.review.survey.sensitivity import Sensitivity, find_sensitivity
 from launcher.review.survey.walked_legs import list_legs

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.leading.signal_check import SignalCheck
+from agents.leader.signal_check import SignalCheck
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from planning.arrays import Bools, Floats
 

@@ -17,12 +17,12 @@ from typing import Final
 import numpy as np
 import shapely
 
-from agents.briefing import Person
-from agents.tracking.evidence import FIX_M, Allowed, Moment
-from agents.tracking.samples import spread
-from agents.tracking.step_log import StepLog
-from agents.tracking.stepped_motion import Walked
-from agents.tracking.track import Gait
+from agents.belief.tracking.evidence import FIX_M, Allowed, Moment
+from agents.belief.tracking.samples import spread
+from agents.belief.tracking.step_log import StepLog
+from agents.belief.tracking.stepped_motion import Walked
+from agents.belief.tracking.track import Gait
+from agents.core.briefing import Person
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
@@ -54,8 +54,8 @@ def follow_steps(
         regions: second → the feasible set by ranges, where there is one.
     """
     # A review without steps does not load the estimators.
-    from agents.tracking.late_steps import START_M
-    from agents.tracking.particle_filter import ParticleFilter
+    from agents.belief.tracking.late_steps import START_M
+    from agents.belief.tracking.particle_filter import ParticleFilter
 
     room = floor.inflated(person.radius_m, containing=person.start)
     follower = ParticleFilter(floor, spread(GeodesicMap(room)), person.speed_m_s, 1.0)

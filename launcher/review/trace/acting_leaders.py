@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from agents.records import AnyRecord, Directed, TermChange
+from agents.core.records import AnyRecord, Directed, TermChange
 from launcher.review.trace.intervals import SILENT_S
 from protocol.messages import Gap
 

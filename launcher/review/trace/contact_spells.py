@@ -8,7 +8,7 @@ from typing import Final, Literal, NamedTuple, TypeAlias
 
 import numpy as np
 
-from agents.team.probes import COUNTS_S
+from agents.belief.links.probes import COUNTS_S
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.stops import list_stops
 from planning.arrays import Bools, Floats

@@ -24,7 +24,7 @@ from typing import Final, NamedTuple, TypeAlias
 import msgspec
 import numpy as np
 
-from agents.records import Track
+from agents.core.records import Track
 from launcher.review.trace.intervals import SILENT_S
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.shown_positions import on_storey

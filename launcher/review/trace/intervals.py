@@ -1,8 +1,8 @@
 """The intervals in which each peer led, and in which it obeyed a leader, from its own records.
 
-Every voter records whom it obeys and whether it leads (:class:`agents.records.TermChange`). If the voter's process was
-killed or hung, the interval ends with its last record. If the process resumes, it records the time at which its lease
-ended. The interval then ends at that time.
+Every voter records whom it obeys and whether it leads (:class:`agents.core.records.TermChange`). If the voter's process
+was killed or hung, the interval ends with its last record. If the process resumes, it records the time at which its
+lease ended. The interval then ends at that time.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from typing import Final, Literal
 
 import msgspec
 
-from agents.records import AnyRecord, TermChange
+from agents.core.records import AnyRecord, TermChange
 from protocol.messages import Term
 
 SILENT_S: Final = 1.0

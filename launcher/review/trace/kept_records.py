@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from agents.records import (
+from agents.core.records import (
     AnyRecord,
     Connectivity,
     Echoes,

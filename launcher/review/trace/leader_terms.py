@@ -13,7 +13,7 @@ from typing import Final
 
 import msgspec
 
-from agents.records import AnyRecord, Mishap, TermChange
+from agents.core.records import AnyRecord, Mishap, TermChange
 from launcher.review.trace.acting_leaders import ActingInterval, PlannedGap, find_acting, list_planned_gaps
 from launcher.review.trace.intervals import SILENT_S, TermInterval, find_intervals
 from launcher.review.trace.recorded_rules import SLACK_S, RecordedRules

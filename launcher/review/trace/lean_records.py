@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import structs
 
-from agents.records import AnyRecord, Track
+from agents.core.records import AnyRecord, Track
 
 
 def without_drawings(record: AnyRecord) -> AnyRecord:

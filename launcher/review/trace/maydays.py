@@ -7,9 +7,9 @@ from typing import Final
 
 import msgspec
 
-from agents.situation.likely_disc import LikelyDisc
-from agents.situation.person_place import PersonPlace, place_at
-from agents.wording import space_of
+from agents.core.wording import space_of
+from agents.reporting.likely_disc import LikelyDisc
+from agents.reporting.person_place import PersonPlace, place_at
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import in_prose
 from planning.building import Building

@@ -12,10 +12,9 @@ import shapely
 from msgspec import structs
 from numpy.typing import ArrayLike
 
-from agents.mission import FIRST_RULES, RULES, Mission
-from agents.naming import Naming
-from agents.plug_ins import TRACK
-from agents.records import (
+from agents.core.naming import Naming
+from agents.core.plug_ins import TRACK
+from agents.core.records import (
     AnyRecord,
     Bump,
     Carried,
@@ -38,8 +37,9 @@ from agents.records import (
     TopologyChange,
     Track,
 )
-from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
-from agents.simulated.hull import Hull
+from agents.core.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
+from agents.mission import FIRST_RULES, RULES, Mission
+from agents.simulated.bodies.hull import Hull
 from agents.simulated.scenery import NO_SCENERY, Scenery
 from agents.simulator import Testimony
 from launcher.review.trace.kept_records import SIGN_OF_LIFE, KeptRecords

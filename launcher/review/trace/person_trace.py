@@ -6,9 +6,9 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from agents.core.postures import Posture
+from agents.core.records import Advised, AnyRecord, Attended, Heeded, Hindered
 from agents.mission import PersonTraits
-from agents.records import Advised, AnyRecord, Attended, Heeded, Hindered
-from agents.simulated.person.postures import Posture
 from planning.arrays import Bools, Floats
 
 

@@ -1,7 +1,7 @@
 """Checks a recording against the safety rules of leaders, orders and trees.
 
-The rules are those of simulated missions (:mod:`launcher.simulate.rules.order_rules`,
-:mod:`launcher.simulate.rules.tree_rules`), as far as records can tell. Each peer is judged only by its own records:
+The rules are those of simulated missions (:mod:`tests.faults.invariants.order_rules`,
+:mod:`tests.faults.invariants.tree_rules`), as far as records can tell. Each peer is judged only by its own records:
 which leader it followed, which orders it sent and accepted, and which links it confirmed and kept.
 
 A killed process loses its last records. So a record counts as missing only if its peer kept recording afterwards.
@@ -17,7 +17,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Any, Final, TypeVar
 
-from agents.records import Advance, AnyRecord, Decision, Ordered, Taken, TermChange, TopologyChange, TreeAnswer
+from agents.core.records import Advance, AnyRecord, Decision, Ordered, Taken, TermChange, TopologyChange, TreeAnswer
 from launcher.review.trace.intervals import SILENT_S, TermInterval
 from protocol.messages import NamedEdge
 from protocol.tree.negotiation import ROUNDS

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Final, NamedTuple
 import msgspec
 from msgspec import structs
 
-from agents.hold_ups import name_hold_ups
-from agents.naming import PERSONS, Naming
-from agents.wording import describe_hold_up, hold_up_of, is_standing, space_of
+from agents.core.hold_ups import name_hold_ups
+from agents.core.naming import PERSONS, Naming
+from agents.core.wording import describe_hold_up, hold_up_of, is_standing, space_of
 from launcher.review.trace.intervals import SILENT_S
 from launcher.review.trace.shown_positions import on_storey
 from planning.environment.named_rooms import Room, room_at
@@ -61,8 +61,8 @@ class DrivingFigures(msgspec.Struct, frozen=True, kw_only=True):
     resting: float
     """Share in which a robot stood at its goal."""
     waiting: dict[str, float]
-    """Cause → the share of the time in which that cause made a robot stand (:func:`agents.wording.hold_up_of`). The
-    greatest share comes first."""
+    """Cause → the share of the time in which that cause made a robot stand (:func:`agents.core.wording.hold_up_of`).
+    The greatest share comes first."""
     slowed: dict[str, float]
     """Cause → the share of the time in which that cause made a robot drive more slowly than the robot wished. The
     greatest share comes first."""

@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.team.self_report import silence_s
+from agents.belief.team.self_report import silence_s
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 
 UNWRITTEN_S: Final = 1.0

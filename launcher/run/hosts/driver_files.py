@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from agents.scenario_modules import imported_modules
+from agents.core.scenario_modules import imported_modules
 
 _OURS: Final = {"agents", "estimation", "launcher", "maps", "planning", "protocol"}
 """Every host has these packages."""

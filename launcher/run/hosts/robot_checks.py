@@ -8,9 +8,9 @@ from contextlib import closing
 from pathlib import Path
 from typing import Any, Final
 
+from agents.core.wheel_limits import LATE_S
 from agents.hardware.checked_agent import START_M
 from agents.hardware.own_layer import OwnLayer
-from agents.hardware.wheel_limits import LATE_S
 from agents.mission import Mission
 from agents.peer.peer_sensors import senses
 from agents.ros2.agent.options import ROS_2_POSE, Ros2PoseOptions

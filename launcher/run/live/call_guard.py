@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Final
 
-from agents.call_board import CALLS, FROZEN_S, Call, CallWatch, dump_stacks
+from agents.core.call_status import CALLS, FROZEN_S, Call, CallWatch, dump_stacks
 from launcher.run.live.watched_process import KEEPS_LOCK, describe_death
 
 LONGEST_FREEZE_S: Final = 30.0

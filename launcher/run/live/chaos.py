@@ -2,7 +2,7 @@
 
 A killed process gets SIGKILL, a paused one SIGSTOP. A link is cut in the receiving process
 (:mod:`protocol.buses.link_faults`), and a body's pace is set in a file that its process reads
-(:mod:`agents.simulated.body_places`). Each fault goes into the recording, so that a review can show its effects.
+(:mod:`agents.simulated.bodies.body_places`). Each fault goes into the recording, so that a review can show its effects.
 Other kinds of :mod:`launcher.describe.scenario_file.fault_timetable` need virtual time.
 """
 
@@ -14,9 +14,9 @@ from typing import TypeAlias
 
 from msgspec import structs
 
+from agents.core.records import Mishap
 from agents.mission import Mission
-from agents.records import Mishap
-from agents.simulated.body_places import BodyPlaces
+from agents.simulated.bodies.body_places import BodyPlaces
 from launcher.describe.scenario_file.fault_timetable import (
     LEADER,
     LOOK_S,

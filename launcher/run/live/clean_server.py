@@ -1,8 +1,8 @@
 """The fork server for a launcher that must not fork because it has loaded a user's code.
 
-See :data:`agents.plug_ins.LOADED`. This server starts as a new interpreter, and loads only Sightline. Each fork loads
-the user's code by itself. That may take many seconds, so the first peers are forked before mission time begins. These
-processes *stand by* until they are told which peer to run.
+See :data:`agents.core.plug_ins.LOADED`. This server starts as a new interpreter, and loads only Sightline. Each fork
+loads the user's code by itself. That may take many seconds, so the first peers are forked before mission time begins.
+These processes *stand by* until they are told which peer to run.
 """
 
 from __future__ import annotations
@@ -23,9 +23,9 @@ from pathlib import Path
 from select import select
 from typing import TYPE_CHECKING, Final
 
-from agents.call_board import CallWatch, describe_end, post_calls, report_crashes
-from agents.plug_ins import LOADED
-from agents.scenario_modules import OUR_PACKAGES
+from agents.core.call_status import CallWatch, describe_end, post_calls, report_crashes
+from agents.core.plug_ins import LOADED
+from agents.core.scenario_modules import OUR_PACKAGES
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.fork_server import MOST_BYTES, ForkServer, Task, serve_forks
 from launcher.run.live.processes import spawn

@@ -15,10 +15,10 @@ from pathlib import Path
 from typing import Any, Final
 
 from agents.hardware.simulator_clock import SIMULATOR_CLOCK, WRITTEN_S, SimulatorClock
+from agents.peer.runtime import call_oneself, tie_to
 from agents.ros2.locating.robot_clock import TOPIC
 from agents.ros2.middleware import Node, NoRosDomain
 from agents.ros2.transport import open_node
-from agents.runtime import call_oneself, tie_to
 from launcher.run.live.clock_follower import ClockFollower
 from launcher.run.live.processes import leave_launcher
 from launcher.run.live.puppeteer import Puppeteer

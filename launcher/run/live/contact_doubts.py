@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from agents.naming import PERSONS, Naming
-from agents.situation.advice.advice_words import WITHOUT_CONTACT, denies_contact
+from agents.core.advice_text import WITHOUT_CONTACT, denies_contact
+from agents.core.naming import PERSONS, Naming
 from launcher.wording import is_named
 from protocol.messages import Advice, ChainLink, ChainReport
 

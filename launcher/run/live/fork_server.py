@@ -23,7 +23,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NoReturn, TypeAlias
 
-from agents.runtime import call_oneself, tie_to
+from agents.peer.runtime import call_oneself, tie_to
 from launcher.run.live.processes import be_peer, leave_launcher
 
 if TYPE_CHECKING:

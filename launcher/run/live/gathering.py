@@ -12,7 +12,7 @@ from rich.console import Console
 
 from agents.mission import Mission
 from agents.peer.mission_clock import MissionClock, since_start_s
-from agents.simulated.body_places import BodyPlaces
+from agents.simulated.bodies.body_places import BodyPlaces
 from launcher.run.hosts.greeting import describe_deaf, describe_guest, describe_missing
 from launcher.run.hosts.guest_book import Guest, GuestBook
 from launcher.run.hosts.host_folder import digest_mission

@@ -13,7 +13,7 @@ from agents.mission import Mission
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.peer.led_clock import LED_CLOCK, LedClock
 from agents.peer.mission_clock import MissionClock, since_start_s
-from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RUNS, RunFolder
 from launcher.run.hosts.clock_match import ClockMatch
 from launcher.run.hosts.host_messages import HostWord, PeerThere, RunBegins

@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from agents.mission import Mission
 from agents.peer.mission_clock import since_start_s
-from agents.simulated.body_places import BodyPlaces
+from agents.simulated.bodies.body_places import BodyPlaces
 from launcher.run.hosts.meeting import Meeting
 from launcher.run.hosts.places import address_of
 

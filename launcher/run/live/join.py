@@ -22,14 +22,14 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 import msgspec
 from rich.console import Console
 
+from agents.core.plug_ins import LOADED, UnfitPlugIn
 from agents.hardware.loading import NEEDED, POSE, RANGES, check
 from agents.mission import Mission
 from agents.peer.floor_files import load_floors
 from agents.peer.mission_clock import since_start_s
 from agents.peer.peer_sensors import sensor_team
+from agents.peer.runtime import import_all
 from agents.peer.sensor_loading import check_sensor
-from agents.plug_ins import LOADED, UnfitPlugIn
-from agents.runtime import import_all
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.kernels import load, warm_up

@@ -8,9 +8,9 @@ from typing import Final
 
 from rich.console import Console
 
+from agents.core.records import AnyRecord, JobFailure, Mishap
 from agents.mission import Mission
-from agents.peer.recording.recorder import RerunRecorder
-from agents.records import AnyRecord, JobFailure, Mishap
+from agents.reporting.recording.recorder import RerunRecorder
 from launcher.describe.scenario_file.run_folder import RECORDINGS
 from launcher.terminal import tell_event, tell_wrapped, warn
 from protocol.credentials.holders import LAUNCHER

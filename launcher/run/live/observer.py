@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from agents.belief.team.latest_reports import UNHEARD_S
 from agents.mission import Mission
-from agents.situation.likely_disc import LikelyDisc
-from agents.situation.person_place import PersonPlace
-from agents.situation.whereabouts import PersonDisc
-from agents.team.latest_reports import UNHEARD_S
+from agents.reporting.likely_disc import LikelyDisc
+from agents.reporting.person_place import PersonPlace
+from agents.reporting.whereabouts import PersonDisc
 from launcher.run.live.person_view import (
     MOST_DELAY_S,
     REPORT_LASTS_S,

@@ -6,10 +6,10 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Final
 
-from agents.naming import PERSONS, Naming
-from agents.situation.likely_disc import LikelyDisc
-from agents.situation.person_place import PersonPlace, place_at
-from agents.situation.whereabouts import PersonDisc
+from agents.core.naming import PERSONS, Naming
+from agents.reporting.likely_disc import LikelyDisc
+from agents.reporting.person_place import PersonPlace, place_at
+from agents.reporting.whereabouts import PersonDisc
 from launcher.run.live.contact_doubts import ContactDoubts
 from planning.building import Building
 from protocol.messages import AlarmReport, ChainReport, EstimateReport, NearestRadio, Point, ReliefReport

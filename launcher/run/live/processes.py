@@ -19,8 +19,8 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, NoReturn
 
-from agents import runtime
-from agents.scenario_modules import path_environment
+from agents.core.scenario_modules import path_environment
+from agents.peer import runtime
 
 if TYPE_CHECKING:
     from agents.peer.composition import Casting
@@ -37,7 +37,7 @@ def fork_peer(arguments: list[str], log: Path, casting: Casting | None) -> int:
     """Fork a peer into a session of its own, and return its process id. The peer's output goes only to the log.
 
     Args:
-        arguments: the arguments of :func:`agents.runtime.main`.
+        arguments: the arguments of :func:`agents.peer.runtime.main`.
         log: the file to which the output is appended.
         casting: the factory of peers, with everything that the launcher has built; None on a router's host.
     """

@@ -8,7 +8,7 @@ from typing import Final
 from agents.mission import Mission
 from agents.ros2.messages import message
 from agents.ros2.middleware import Node, Publisher
-from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from agents.simulated.ground_truth import GroundTruth
 from agents.simulated.puppets import Puppets
 

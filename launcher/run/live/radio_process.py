@@ -19,8 +19,8 @@ import numpy as np
 from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.peer.mission_clock import MissionClock
-from agents.runtime import call_oneself, tie_to
-from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.peer.runtime import call_oneself, tie_to
+from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from agents.simulated.ground_truth import GroundTruth
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.run.live.fork_server import ForkServer

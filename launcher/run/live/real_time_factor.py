@@ -10,8 +10,8 @@ from __future__ import annotations
 import math
 from typing import Any, Final
 
+from agents.core.plug_ins import DriverChoice
 from agents.mission import Mission
-from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.kit.processor import FULL, PEER_CORES
 

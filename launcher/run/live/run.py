@@ -17,13 +17,13 @@ from pathlib import Path
 from msgspec import structs
 from rich.console import Console
 
+from agents.core.plug_ins import LOADED
+from agents.core.records import Mishap
 from agents.mission import Mission
 from agents.peer.mission_clock import MissionClock
+from agents.peer.runtime import import_all
 from agents.peer.team_identity import identity_of
-from agents.plug_ins import LOADED
-from agents.records import Mishap
-from agents.runtime import import_all
-from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from launcher.describe.scenario_file.drivers import check_real_time
 from launcher.describe.scenario_file.fault_timetable import FaultyTimetable, describe, read_timetable
 from launcher.describe.scenario_file.fleet_reach import warn_of_doors

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from typing import Any, Final
 
+from agents.core.plug_ins import EXTRAS
 from agents.mission import Mission
 from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
-from agents.plug_ins import EXTRAS
 from agents.ros2.locating.robot_clock import TOPIC as CLOCK
 from agents.ros2.map_grid import map_grid
 from agents.ros2.middleware import Node, NoRosDomain, Publisher

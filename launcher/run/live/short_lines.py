@@ -9,8 +9,8 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.situation.likely_disc import LikelyDisc
-from agents.situation.whereabouts import (
+from agents.reporting.likely_disc import LikelyDisc
+from agents.reporting.whereabouts import (
     LEAST_STATED_CHANCE,
     OLD_S,
     SAME_ROOM_M,

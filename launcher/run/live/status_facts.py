@@ -6,11 +6,11 @@ from collections.abc import Hashable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
-from agents.gap_words import describe_closing
+from agents.core.gap_text import describe_closing
+from agents.core.wording import building_of, describe_place, describe_point, list_robots, space_of
 from agents.mission import Mission
-from agents.situation.concerns import UNPROVEN_S
-from agents.situation.open_calls import alarm_of
-from agents.wording import building_of, describe_place, describe_point, list_robots, space_of
+from agents.reporting.concerns import UNPROVEN_S
+from agents.reporting.open_calls import alarm_of
 from launcher.run.live.observer import PeerStatus, Status
 from launcher.run.live.person_view import STATES, Contact, PersonStatus
 from launcher.run.live.short_lines import ShortLines, likeliest_room

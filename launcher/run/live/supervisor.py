@@ -21,10 +21,10 @@ from pathlib import Path
 from time import monotonic
 from typing import TYPE_CHECKING, Protocol
 
-from agents.call_board import describe_end
+from agents.core.call_status import describe_end
 from agents.mission import Mission
+from agents.peer.runtime import WOULD_JOIN_WRONGLY
 from agents.peer.voter_file import VoterFile
-from agents.runtime import WOULD_JOIN_WRONGLY
 from launcher.describe.scenario_file.run_folder import RECORDINGS
 from launcher.run.live.call_guard import CallGuard
 from launcher.run.live.fork_server import ForkServer, ServerGone
@@ -272,7 +272,7 @@ class Supervisor:
                 self._forks = None
                 self._announce("the process that forks peers has ended: restarting a peer will take seconds longer")
         # -P keeps modules in the current folder from hiding ours
-        return spawn([sys.executable, "-P", "-m", "agents.runtime", *arguments], self.log(peer))
+        return spawn([sys.executable, "-P", "-m", "agents.peer.runtime", *arguments], self.log(peer))
 
     def log(self, peer: Peer) -> Path:
         """Return the file with the output of all processes of a peer."""

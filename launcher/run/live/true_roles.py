@@ -16,7 +16,7 @@ from agents.mission import Mission, brief
 from agents.peer.composition import Casting
 from agents.simulated.visit import is_there
 from launcher.describe.scenario_file.fault_timetable import RELAY, DeadRadio, Fault, cut_pairs
-from launcher.review.judging.chain_breaks import ways_from
+from launcher.review.judging.breaks.chain_breaks import ways_from
 from launcher.review.judging.true_links import TrueLinks
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.paths.geodesic import GeodesicMap

@@ -8,7 +8,7 @@ import sys
 import time
 from typing import Final
 
-from agents.call_board import FROZEN_S, CallWatch, describe_end, dump_stacks
+from agents.core.call_status import FROZEN_S, CallWatch, describe_end, dump_stacks
 
 LOOK_S: Final = 0.2
 """Time between two checks. A longer gap counts as only two such periods, because this process may have been

@@ -10,10 +10,10 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Final
 
-from agents.uwb.conversation import SILENT_S
-from agents.uwb.kit import Kit, KitRange, NoRange, Role, Said, TextKit
-from agents.uwb.kits import KITS
-from agents.uwb.serial_kit import POLLS_EVERY_S, SerialKit
+from agents.hardware.uwb.conversation import SILENT_S
+from agents.hardware.uwb.kit import Kit, KitRange, NoRange, Role, Said, TextKit
+from agents.hardware.uwb.kits import KITS
+from agents.hardware.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 from launcher.describe.scenario_file.scenario import ScenarioFault
 
 CHUNK: Final = 65536

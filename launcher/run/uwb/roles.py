@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Final
 
+from agents.hardware.uwb.kit import Kit, Role
+from agents.hardware.uwb.kits import role_of
 from agents.sensor import SensorTeam
-from agents.uwb.kit import Kit, Role
-from agents.uwb.kits import role_of
 from launcher.describe.scenario_file.scenario import BASE, ScenarioFault, find_scenario, read_scenario
 from launcher.describe.scenario_file.sensor_lines import sensors_of
 from protocol.keys import AGENT

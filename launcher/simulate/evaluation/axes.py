@@ -8,7 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Final, Literal, cast, get_args
 
-from agents.plug_ins import TRACK
+from agents.core.plug_ins import TRACK
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.method_options import ALONE, split_options

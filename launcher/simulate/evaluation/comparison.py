@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from itertools import permutations, product
 from typing import Final, NamedTuple
 
-from agents.plug_ins import TRACK
+from agents.core.plug_ins import TRACK
 from launcher.simulate.evaluation.axes import ADVICE, AS_STATED, WORLDS
 from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING, Figure
 from launcher.simulate.evaluation.method_options import split_options

@@ -7,7 +7,7 @@ from itertools import chain, groupby, product, repeat
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from launcher.review.judging.floor_rooms import FloorRooms
+from launcher.review.judging.locating.floor_rooms import FloorRooms
 from launcher.simulate.evaluation.methods import label_estimator
 from launcher.simulate.evaluation.mission_state import list_plug_ins
 from launcher.simulate.evaluation.missions import Cell, prepare_cell

@@ -12,9 +12,9 @@ from itertools import product
 from statistics import median_high
 from typing import TYPE_CHECKING, Final
 
-from launcher.review.judging.break_words import word_break
-from launcher.review.judging.chain_breaks import LEAST_S
-from launcher.review.judging.contact_breaks import Break
+from launcher.review.judging.breaks.chain_breaks import LEAST_S
+from launcher.review.judging.figures.contact_breaks import Break
+from launcher.review.judging.text.break_text import word_break
 from launcher.review.pages.moment_picture import draw_moment, explain_moment
 from launcher.simulate.evaluation.axes import ADVICE, AS_STATED, LONGEST_S, SHORTEST_S, option_of
 from launcher.simulate.evaluation.method_options import drop_unspellable

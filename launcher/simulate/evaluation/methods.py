@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING
 
 from msgspec import structs
 
+from agents.core.optional_planners import OPTIONAL_PLANNERS
+from agents.core.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, is_users, takes_option
 from agents.estimators.loading import check_estimator, load_estimator
-from agents.optional_planners import OPTIONAL_PLANNERS
-from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, is_users, takes_option
 from agents.policies.loading import check_policy, load_policy, stated_abilities
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.axes import World, read_policy

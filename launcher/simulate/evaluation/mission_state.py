@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 from msgspec import structs
 
-from agents.plug_ins import IMPORT_SEED, Socket, is_users
-from agents.scenario_modules import is_installed
+from agents.core.plug_ins import IMPORT_SEED, Socket, is_users
+from agents.core.scenario_modules import is_installed
 from launcher.simulate.workers.source_digest import digest_source
 from maps.compilation.digest import digest
 

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Final
 import numpy as np
 from msgspec import structs
 
-from agents.plug_ins import FORESIGHT, TRACK, EstimatorChoice
+from agents.core.plug_ins import FORESIGHT, TRACK, EstimatorChoice
 from launcher.describe.scenario_file.drivers import check_virtual, checked_estimator
 from launcher.describe.scenario_file.fault_timetable import PeerFault, Timetable, true_role
 from launcher.describe.scenario_file.preparation import Preparation, prepare, rehearse_policy
@@ -49,7 +49,7 @@ from planning.paths.geodesic import GeodesicMap
 from planning.world.world import World as FloorWorld
 
 if TYPE_CHECKING:
-    from agents.peer.recording.recorder import Recorder
+    from agents.reporting.recording.recorder import Recorder
     from launcher.describe.scenario_file.person_tables import Agent
     from launcher.review.judging.report import Metrics
     from launcher.review.trace.mission_trace import MissionTrace

@@ -10,12 +10,12 @@ from typing import Any, Final
 
 import msgspec
 
-from agents.plug_ins import TRACK
+from agents.core.plug_ins import TRACK
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.review.judging.breaks.chain_breaks import ChainBreak
 from launcher.review.judging.broken_moment import BrokenMoment
-from launcher.review.judging.chain_breaks import ChainBreak
-from launcher.review.judging.report_faults import RoleFault
-from launcher.review.judging.report_locating import LocatingFigures
+from launcher.review.judging.figures.report_faults import RoleFault
+from launcher.review.judging.locating.report_locating import LocatingFigures
 from launcher.simulate.evaluation.axes import World, name_method
 from launcher.simulate.evaluation.range_tap import RangedWalk
 from launcher.simulate.evaluation.tracks import KeptTrack

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING
 from launcher.simulate.evaluation.progress import WalkRecorder
 
 if TYPE_CHECKING:
+    from agents.core.records import AnyRecord
     from agents.mission import Mission
-    from agents.records import AnyRecord
     from launcher.review.judging.report import Metrics
     from launcher.review.trace.mission_trace import MissionTrace
     from planning.paths.geodesic import GeodesicMap

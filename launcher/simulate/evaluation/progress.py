@@ -8,8 +8,8 @@ from __future__ import annotations
 import math
 from typing import Final, NamedTuple
 
-from agents.records import Advised, Aimed, AnyRecord, Track
-from agents.situation.advice.advice_words import AT_THE_END, LATE, OUT_OF_REACH
+from agents.core.advice_text import AT_THE_END, LATE, OUT_OF_REACH
+from agents.core.records import Advised, Aimed, AnyRecord, Track
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 

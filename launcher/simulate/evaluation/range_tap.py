@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Final
 
 import msgspec
 
+from agents.belief.locating.shared_estimate import SharedEstimate
 from agents.estimators.estimator import Range, RangingSite
 from agents.estimators.loading import describe_site
 from agents.estimators.range_queue import read_range
 from agents.mission import brief
-from agents.sensing.shared_estimate import SharedEstimate
-from launcher.review.judging.report_locating import list_moments
+from launcher.review.judging.locating.report_locating import list_moments
 from protocol.messages import Point
 
 if TYPE_CHECKING:

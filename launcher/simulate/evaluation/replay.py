@@ -10,15 +10,15 @@ from typing import TYPE_CHECKING
 import numpy as np
 from msgspec import structs
 
+from agents.core.mission_seed import seeded
 from agents.estimators.checked_estimator import CheckedEstimator, FailedEstimator
 from agents.estimators.range_queue import PERIOD_S, RangeQueue
-from agents.mission_seed import seeded
-from launcher.review.judging.report_locating import judge_answers
+from launcher.review.judging.locating.report_locating import judge_answers
 
 if TYPE_CHECKING:
+    from agents.core.plug_ins import EstimatorChoice
     from agents.estimators.estimator import RangingSite
-    from agents.plug_ins import EstimatorChoice
-    from launcher.review.judging.floor_rooms import FloorRooms
+    from launcher.review.judging.locating.floor_rooms import FloorRooms
     from launcher.simulate.evaluation.outcomes import Outcome
     from launcher.simulate.evaluation.range_tap import RangedWalk
     from protocol.messages import EstimatorReport, Point

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Final, NoReturn
 
-from agents.plug_ins import FORESIGHT, TRACK, is_users
+from agents.core.plug_ins import FORESIGHT, TRACK, is_users
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.axes import (
     AS_STATED,

@@ -14,9 +14,9 @@ from typing import Final
 
 import numpy as np
 
+from agents.belief.tracking.constants import SEARCH
+from agents.belief.tracking.search_map import SearchMap
 from agents.policies.roadmap import Roadmap
-from agents.tracking.constants import SEARCH
-from agents.tracking.search_map import SearchMap
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from protocol.messages import Point

@@ -7,8 +7,8 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.plug_ins import TRACK
-from agents.simulated.person.manners import Manners
+from agents.core.manners import Manners
+from agents.core.plug_ins import TRACK
 from launcher.describe.scenario_file.ranging_tables import Ranging, SimulatedRanging
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from planning.environment import Environment

@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-from agents.blame import FailedPolicy, PolicyEnded
-from agents.mission_seed import seeded
+from agents.core.mission_seed import seeded
+from agents.core.user_tracebacks import FailedPolicy, PolicyEnded
 from agents.policies.checked_posts import UnfitPosts, sketch_plan
 from agents.policies.policy import build_policy
 from agents.policies.request import PlanRequest

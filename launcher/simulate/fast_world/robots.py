@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import math
 
-from agents.briefing import Briefing
-from agents.scene.body import SteeredBody
-from agents.scene.hazards import CREEP_M
-from agents.scene.hidden_person import LEAST_WAIT_S
+from agents.core.briefing import Briefing
+from agents.robot.perception.body import SteeredBody
+from agents.robot.perception.hazards import CREEP_M
+from agents.robot.perception.hidden_person import LEAST_WAIT_S
 from planning.training.driving import Limits
 
 
@@ -18,7 +18,7 @@ def derive_limits(briefing: Briefing, name: str, *, has_wheels: bool) -> Limits:
     (person,) = team.persons.values()
     body = SteeredBody.of(robot, team.door_radii, briefing.rates, robot.wheel_limits if has_wheels else None)
 
-    # These follow agents.scene.hazards.
+    # These follow agents.robot.perception.hazards.
     ranging_s = 1.0 / briefing.ranging.rate_hz
     creep_m_s = CREEP_M / ranging_s
     touch_m = robot.radius_m + person.radius_m + robot.pose_error_m

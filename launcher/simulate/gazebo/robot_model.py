@@ -9,10 +9,10 @@ from xml.etree.ElementTree import Element
 
 import numpy as np
 
-from agents.hardware.simulated_scanner import NOISE_M, RAYS
+from agents.core.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from agents.mission import Mission, RobotBuild
-from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
-from agents.simulated.hull import Hull
+from agents.simulated.bodies.hull import Hull
+from agents.simulated.bodies.scanner import NOISE_M, RAYS
 from launcher.simulate.gazebo import sdf
 from launcher.simulate.gazebo.sdf import LIDAR_HEIGHT_M, Colour, Value, element, pose
 

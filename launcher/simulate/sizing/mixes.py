@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Final
 
-from agents.naming import PERSONS, Naming
+from agents.core.naming import PERSONS, Naming
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.simulate.sizing.answer import TeamMix
 from launcher.wording import counted

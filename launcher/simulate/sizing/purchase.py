@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from agents.naming import PERSONS, Naming
+from agents.core.naming import PERSONS, Naming
 from launcher.simulate.sizing.allocation import suffices
 from launcher.simulate.sizing.answer import SizeAnswer
 from launcher.simulate.sizing.sentences import percent

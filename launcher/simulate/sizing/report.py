@@ -8,7 +8,7 @@ from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from agents.wording import describe_place
+from agents.core.wording import describe_place
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.review.pages.page_style import STYLE
 from launcher.review.pages.page_text import as_html

@@ -6,7 +6,7 @@ import math
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
-from agents.wording import describe_position
+from agents.core.wording import describe_position
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.simulate.sizing.sentences import percent
 from launcher.wording import counted, text_of

@@ -6,8 +6,8 @@ import math
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Final
 
-from agents.naming import PERSONS, Naming
-from agents.wording import describe_place
+from agents.core.naming import PERSONS, Naming
+from agents.core.wording import describe_place
 from launcher.describe.starter.in_the_way import SWING_M
 from launcher.describe.starter.kinds import WALKING_M_S
 from launcher.describe.starter.storey_starts import describe_shares

@@ -9,7 +9,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import ArrayLike
 
-from agents.mission_seed import seeded
+from agents.core.mission_seed import seeded
 from agents.policies.learned.observer import Observer, find_goals, read_actions
 from agents.policies.site import Site
 from launcher.describe.scenario_file.scenario import ScenarioFault

@@ -10,7 +10,7 @@ from typing import Final, TypeVar
 
 from msgspec import structs
 
-from agents.records import Mishap
+from agents.core.records import Mishap
 from launcher.describe.scenario_file.fault_timetable import (
     LEADER,
     LOOK_S,

@@ -5,8 +5,8 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Sequence
 
-from agents.records import AnyRecord
-from agents.team.data_routes import describe_arrival, describe_taken
+from agents.belief.links.data_routes import describe_arrival, describe_taken
+from agents.core.records import AnyRecord
 from protocol.buses.simulated_bus import SimulatedBus, VirtualTime
 from protocol.carrying.carrier import Arrival, Carrier, CarrierEffect, Handover, KeepTexts, MaydayTaken
 from protocol.carrying.channels import VOICE, Lane

@@ -7,16 +7,16 @@ from collections.abc import Callable, Sequence
 from random import Random
 from typing import TYPE_CHECKING, Final
 
+from agents.core.role import Persist, Written
 from agents.driver import Battery, RidingBody, VelocityDriver, WayDriver
 from agents.hardware.checked_driver import CheckedDriver
-from agents.role import Persist, Written
 
 if TYPE_CHECKING:
+    from agents.core.records import LogLine, Mishap
+    from agents.core.scanned import Scanned
+    from agents.core.wheel_limits import WheelLimits
     from agents.driver import Ranged
-    from agents.hardware.scanned import Scanned
-    from agents.hardware.wheel_limits import WheelLimits
     from agents.peer.composition import PeerBody
-    from agents.records import LogLine, Mishap
     from protocol.buses.simulated_bus import VirtualTime
     from protocol.messages import Point
 

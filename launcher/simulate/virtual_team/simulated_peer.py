@@ -13,16 +13,16 @@ from typing import TYPE_CHECKING, Final, TypeVar
 
 import numpy as np
 
-from agents.hardware.differential import DifferentialDriver
-from agents.hardware.simulated_battery import SimulatedBattery
+from agents.belief.links.data_routes import DataRoutes
+from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.belief.team.election import Allegiance
+from agents.core.records import AnyRecord
+from agents.core.role import Compute, JobDone, Persist, Role, Written
 from agents.peer.passing_on import heard_kinds, pass_on
 from agents.peer.shell import PeerShell, read
-from agents.records import AnyRecord
-from agents.role import Compute, JobDone, Persist, Role, Written
-from agents.sensing.shared_estimate import SharedEstimate
+from agents.simulated.bodies.battery import SimulatedBattery
+from agents.simulated.bodies.differential import DifferentialDriver
 from agents.simulated.person_ranges import PersonRanges
-from agents.team.allegiance import Allegiance
-from agents.team.data_routes import DataRoutes
 from launcher.simulate.virtual_team.shared_channel import BlankSeals
 from launcher.simulate.virtual_team.simulated_data import VOICE_S, SimulatedData
 from launcher.simulate.virtual_team.simulated_hardware import SimulatedClock, SimulatedDisk, TrueBody, true_body
@@ -90,7 +90,7 @@ class SimulatedPeer:
         self.incarnation = -1
         """The incarnation of the latest process."""
         self.nodes: dict[str, Point] = {}
-        """The positions of the nodes and routers that the peer has dropped (:class:`~agents.role.DropNode`), by
+        """The positions of the nodes and routers that the peer has dropped (:class:`~agents.core.role.DropNode`), by
         name."""
         self.carrier: SimulatedPeer | None = None
         """For a router, the peer that carries it at the start; None for any other peer."""

@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING, Final
 
 from msgspec import structs
 
+from agents.core.mission_seed import seeded
+from agents.core.records import AnyRecord, Carried, ChannelUse
 from agents.mission import Mission
-from agents.mission_seed import seeded
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, Carried, ChannelUse
 from agents.user_logs import recording_user_logs
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.review.trace.kept_records import KeptRecords
@@ -30,7 +30,7 @@ from planning.environment import Environment
 from protocol.buses.simulated_bus import SimulatedNetwork, VirtualTime
 
 if TYPE_CHECKING:
-    from agents.peer.recording.recorder import Recorder
+    from agents.reporting.recording.recorder import Recorder
 
 UNTIL_TOLD_S: Final = 60.0
 """Duration of a mission that does not state its duration."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
-from agents.hardware.wheel_limits import TICK_S
+from agents.core.wheel_limits import TICK_S
 from agents.simulated.physics import Physics
 from protocol.buses.simulated_bus import VirtualTime
 from protocol.messages import Point

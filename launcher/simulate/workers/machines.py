@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
 from typing import Any, Final, Protocol, Self, TypeVar
 
-from agents.plug_ins import LOADED
+from agents.core.plug_ins import LOADED
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.workers.fresh_missions import FreshMissions
 from launcher.simulate.workers.job import Job

@@ -25,8 +25,8 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Final, TypeAlias
 
-from agents.call_board import CallWatch, describe_end, post_calls
-from agents.runtime import tie_to
+from agents.core.call_status import CallWatch, describe_end, post_calls
+from agents.peer.runtime import tie_to
 from launcher.run.live.watched_process import LOOK_S, WatchedProcess
 from launcher.simulate.workers.user_modules import UserModules
 

@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from agents.core.plug_ins import DriverChoice, EstimatorChoice, PolicyChoice, is_users
 from agents.mission import Mission
 from agents.peer.composition import Casting
-from agents.plug_ins import DriverChoice, EstimatorChoice, PolicyChoice, is_users
 from agents.simulated.scenery import Scenery, SimulatorChoice
 from launcher.describe.scenario_file.ground import Ground
 from launcher.describe.scenario_file.preparation import kernel_parts

@@ -1,8 +1,8 @@
 """A process that starts from scratch, and runs the jobs of one command, one after the other.
 
 A cluster's worker needs a runner, because missions cannot share a process with other threads. A command that has loaded
-a user's code needs a runner too, because that command must not fork (:data:`agents.plug_ins.LOADED`). A runner never
-loads a user's code itself: it forks a process for each such job (:mod:`launcher.simulate.workers.own_process`).
+a user's code needs a runner too, because that command must not fork (:data:`agents.core.plug_ins.LOADED`). A runner
+never loads a user's code itself: it forks a process for each such job (:mod:`launcher.simulate.workers.own_process`).
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ from multiprocessing.connection import Connection
 from pathlib import Path
 from typing import Any, Final
 
-from agents.runtime import tie_to
-from agents.scenario_modules import path_environment
+from agents.core.scenario_modules import path_environment
+from agents.peer.runtime import tie_to
 from launcher.kernels import load, warm_up
 from launcher.simulate.workers.job import run_each
 from launcher.simulate.workers.own_process import Task, answer, answer_in_own_process

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from agents.scenario_modules import OUR_PACKAGES
+from agents.core.scenario_modules import OUR_PACKAGES
 from launcher.describe.starter.example_files import EXAMPLES
 from maps.compilation.digest import digest
 

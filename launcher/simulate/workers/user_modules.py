@@ -7,8 +7,8 @@ import re
 import sys
 from pathlib import Path
 
-from agents.plug_ins import LOADED
-from agents.scenario_modules import is_installed
+from agents.core.plug_ins import LOADED
+from agents.core.scenario_modules import is_installed
 
 
 class UserModules:

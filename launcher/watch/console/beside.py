@@ -7,7 +7,7 @@ import socket
 from collections.abc import Iterator
 
 from launcher.describe.scenario_file.run_folder import RunFolder
-from launcher.review.judging.recordings import open_viewer
+from launcher.review.judging.storage.recordings import open_viewer
 from launcher.terminal import tell
 from launcher.watch.console.browser import open_browser
 from launcher.watch.console.companion import companion

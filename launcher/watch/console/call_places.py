@@ -10,7 +10,7 @@ from collections import deque
 from collections.abc import Iterable
 
 from agents.mission import Mission
-from agents.situation.person_place import place_at
+from agents.reporting.person_place import place_at
 from launcher.watch.console.frames import CallsFrame, TextLine
 from planning.building import Building
 from protocol.carrying.channels import MAYDAY

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Final
 
-from agents.runtime import call_oneself
+from agents.peer.runtime import call_oneself
 from launcher.describe.scenario_file.run_folder import RunFolder
 
 NICENESS: Final = 5

@@ -12,7 +12,7 @@ from collections.abc import Iterable
 from msgspec import structs
 
 from agents.mission import Mission
-from launcher.review.judging.told_breaks import ToldBreaks
+from launcher.review.judging.storage.told_breaks import ToldBreaks
 from launcher.run.live.observer import TeamView
 from launcher.watch.console.frames import ContactFrame
 from launcher.watch.console.replayed_contact import ReplayedContact

@@ -12,7 +12,7 @@ from typing import Annotated, Any, Final, Literal, TypeAlias
 
 import msgspec
 
-from agents.hold_ups import name_hold_ups
+from agents.core.hold_ups import name_hold_ups
 from agents.mission import Mission
 from launcher.run.live.fault_order import Action
 from launcher.run.live.person_view import Contact

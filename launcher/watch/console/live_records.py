@@ -9,9 +9,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.mission import Mission
-from agents.peer.recording.recorder import REFEREE
-from agents.records import (
+from agents.core.records import (
     Advance,
     AnyRecord,
     Charge,
@@ -25,6 +23,8 @@ from agents.records import (
     Told,
     Track,
 )
+from agents.mission import Mission
+from agents.reporting.recording.recorder import REFEREE
 from protocol.messages import (
     Alarm,
     AlarmReport,

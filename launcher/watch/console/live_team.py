@@ -17,7 +17,7 @@ from msgspec import structs
 from agents.mission import Mission, read_mission
 from agents.peer.mission_clock import MissionClock
 from agents.peer.team_identity import identity_of
-from agents.situation.map_report import rebuild
+from agents.reporting.map_report import rebuild
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.fault_order import FaultOrder, give_order

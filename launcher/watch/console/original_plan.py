@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from launcher.review.judging.recorded_setting import PlanPicture, pictures_of, plans_of
+from launcher.review.judging.storage.recorded_setting import PlanPicture, pictures_of, plans_of
 from launcher.watch.console.frames import PlanFrame
 from planning.environment import Environment
 

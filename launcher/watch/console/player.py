@@ -7,8 +7,8 @@ from collections.abc import Callable
 from typing import Literal, Protocol
 
 from agents.mission import Mission
-from agents.situation.map_report import rebuild
-from launcher.review.judging.told_breaks import ToldBreaks
+from agents.reporting.map_report import rebuild
+from launcher.review.judging.storage.told_breaks import ToldBreaks
 from launcher.watch.console.call_places import CallPlaces
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.expected_reach import ExpectedReach

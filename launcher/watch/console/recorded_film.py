@@ -7,9 +7,9 @@ from typing import Literal
 
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import recorded
-from launcher.review.judging.recorded_setting import Setting
-from launcher.review.judging.recordings import read_breaks, read_setting, stream_records
-from launcher.review.judging.told_breaks import ToldBreaks
+from launcher.review.judging.storage.recorded_setting import Setting
+from launcher.review.judging.storage.recordings import read_breaks, read_setting, stream_records
+from launcher.review.judging.storage.told_breaks import ToldBreaks
 from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.frames import Ask
 from launcher.watch.console.original_plan import frames_of

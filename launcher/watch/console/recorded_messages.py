@@ -13,8 +13,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.mission import Mission
-from agents.records import (
+from agents.core.records import (
     Advised,
     AnyRecord,
     Carried,
@@ -30,7 +29,8 @@ from agents.records import (
     TopologyChange,
     Track,
 )
-from agents.situation.situation_words import describe_chain
+from agents.mission import Mission
+from agents.reporting.situation_text import describe_chain
 from launcher.watch.console.reel import MOMENT_S, Instant, Reel
 from launcher.watch.console.worded_estimates import worded
 from protocol.messages import (

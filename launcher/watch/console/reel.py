@@ -9,8 +9,8 @@ from typing import Final
 
 from msgspec import structs
 
+from agents.core.records import Carried
 from agents.mission import Mission
-from agents.records import Carried
 from launcher.review.trace.packed_list import PackedList
 from launcher.watch.console.conversation import MOST_LINES, SHOWN_CHANNELS, fold_answers
 from launcher.watch.console.feed import Gathered, gather

@@ -13,7 +13,7 @@ from typing import Final
 
 from msgspec import structs
 
-from launcher.review.judging.told_breaks import ToldBreak
+from launcher.review.judging.storage.told_breaks import ToldBreak
 from launcher.run.live.observer import Contact
 from launcher.watch.console.frames import ContactFrame
 

@@ -9,7 +9,7 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.naming import PERSONS, Naming
+from agents.core.naming import PERSONS, Naming
 from launcher.run.live.order_tally import (
     UNANSWERED,
     OrderTally,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 from typing import NamedTuple
 
-from agents.situation.map_report import describe_map
-from launcher.review.judging.recorded_setting import pictures_of
+from agents.reporting.map_report import describe_map
+from launcher.review.judging.storage.recorded_setting import pictures_of
 from launcher.watch.console.frames import PlanFrame
 from launcher.watch.console.original_plan import frames_of, plan_frames
 from planning.environment import Environment

@@ -6,8 +6,8 @@ from typing import Final
 
 import msgspec
 
-from agents.team.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
-from agents.team.team_links import VOID_S
+from agents.belief.links.link_margins import AMPLE_DB, FAILING_DB, GOOD_DB
+from agents.belief.links.team_links import VOID_S
 
 STRONG_DB: Final = 2.0 * AMPLE_DB
 """The margin for the meter's last bar. Without that bar, the meter would stay full until the team warns."""

@@ -10,7 +10,7 @@ import time
 from typing import Final, Literal
 
 from agents.mission import Mission
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.describe.scenario_file.fault_timetable import Cut, DeadRadio, Kill, Partition
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.live.fault_order import FaultOrder, check_order, describe_done, faults_of, role_of, why_no_cut

@@ -14,11 +14,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
+from agents.core.records import Told
 from agents.peer.mission_clock import MissionClock
-from agents.peer.recording.recorder import RerunRecorder
-from agents.peer.recording.recorder_file import Served
 from agents.peer.team_identity import identity_of
-from agents.records import Told
+from agents.reporting.recording.recorder import RerunRecorder
+from agents.reporting.recording.recorder_file import Served
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.run.live.watching import watch_team
 from launcher.watch.console.companion import Companion

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import structs
 
-from agents.situation.whereabouts import disc_around, tell_where
+from agents.reporting.whereabouts import disc_around, tell_where
 from protocol.messages import Envelope, EstimateReport
 
 

@@ -14,7 +14,7 @@ import msgspec
 from agents.peer.mission_clock import MissionClock
 from agents.peer.phone_inlet import hand_over, inlet_address
 from agents.peer.team_identity import identity_of
-from agents.situation.map_report import describe_building
+from agents.reporting.map_report import describe_building
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.terminal import warn
 from launcher.watch.console.companion import companion

@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element, SubElement, tostring
 from msgspec import structs
 
 from agents.mission import GeographicAnchor, Mission
-from agents.situation.person_place import PersonPlace
+from agents.reporting.person_place import PersonPlace
 from launcher.run.live.observer import Status
 from launcher.run.live.person_view import STATES, PersonStatus
 from launcher.wording import is_named

@@ -10,7 +10,7 @@ from configparser import ConfigParser
 from contextlib import suppress
 from typing import Any, Final
 
-from agents.plug_ins import EXTRAS
+from agents.core.plug_ins import EXTRAS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.watch.tak.tls_settings import CERTIFICATE, SERVER_NAME, TRUST_STORE
 

@@ -14,7 +14,7 @@ from typing import Final
 from xml.etree.ElementTree import Element, SubElement
 
 from agents.mission import GeographicAnchor, Mission
-from agents.situation.person_place import PersonPlace
+from agents.reporting.person_place import PersonPlace
 from launcher.watch.console.frames import TextLine
 from launcher.watch.tak.events import TYPES, as_document, make_event, name_of, on_globe, time_text, uid_of, warn_of
 from planning.building import Building

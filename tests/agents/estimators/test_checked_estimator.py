@@ -6,12 +6,12 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.core.plug_ins import EstimatorChoice
 from agents.estimators import PositionEstimate, Range, RangingSite, checked_estimator
 from agents.estimators.answer_target import place_answer
 from agents.estimators.checked_estimator import CheckedEstimator, FailedEstimator, region_of
 from agents.estimators.range_queue import RangeQueue
 from agents.estimators.region_outline import MOST_CORNERS
-from agents.plug_ins import EstimatorChoice
 from planning.environment import Environment
 from protocol.messages import EstimatorReport
 from tests.agents.estimators import plug_ins

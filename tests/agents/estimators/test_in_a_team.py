@@ -15,11 +15,11 @@ import pytest
 
 from agents.estimators import checked_estimator
 from agents.estimators.plugged_tracker import LOCATING
+from agents.leader.advice import advisor
 from agents.policies import checked_policy
-from agents.situation.advice import advisor
 from launcher.api import ScenarioFault, simulate_prepared, simulate_scenario
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.simulate.virtual_team.simulated_peer import SimulatedPeer
 from protocol.messages import AlarmReport, EstimateReport, Ranges
 from tests.agents.estimators import hostile_policies, plug_ins

@@ -8,11 +8,11 @@ import pytest
 
 from agents.driver import Battery
 from agents.hardware.checked_driver import CheckedDriver
-from agents.hardware.simulated_battery import SimulatedBattery
 from agents.mission import brief
 from agents.ros2.battery_state import battery_of
 from agents.ros2.messages import message
-from agents.simulated.body_places import BodyPlaces
+from agents.simulated.bodies.battery import SimulatedBattery
+from agents.simulated.bodies.body_places import BodyPlaces
 from tests.agents.hardware.bad_drivers import BadDriver
 from tests.agents.hardware.test_checked_driver import watch
 from tests.missions import make_mission

@@ -7,12 +7,12 @@ from types import SimpleNamespace
 
 import pytest
 
+from agents.belief.team.pose_reporter import PoseReporter
+from agents.core.records import Mishap, Track
+from agents.core.role import Publish, Record, Woken
 from agents.driver import Pose
 from agents.hardware.checked_agent import CheckedAgent
 from agents.mission import brief
-from agents.records import Mishap, Track
-from agents.role import Publish, Record, Woken
-from agents.team.pose_reporter import PoseReporter
 from planning.environment import Environment
 from protocol.messages import Advice, Heartbeat
 from tests.agents.hardware.played_agents import Rover

@@ -8,12 +8,12 @@ import threading
 import pytest
 from msgspec import structs
 
+from agents.core.records import Mishap
 from agents.driver import Driver, FallibleDriver, Pose, Ranged
 from agents.hardware import checked_driver
 from agents.hardware.checked_answers import RangeCheckpoint, checked_pose
 from agents.hardware.checked_driver import CheckedDriver
 from agents.mission import Mission, brief
-from agents.records import Mishap
 from tests.agents.hardware import bad_drivers
 from tests.agents.hardware.bad_drivers import BadDriver
 from tests.missions import make_mission

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from agents.core.plug_ins import DriverChoice, UnfitPlugIn
 from agents.hardware.loading import build, check, follows_clock
-from agents.plug_ins import DriverChoice, UnfitPlugIn
 from tests.agents.hardware.bad_drivers import BadDriver
 from tests.places import ROOT
 

@@ -7,11 +7,11 @@ from typing import Any, ClassVar
 
 import pytest
 
+from agents.core.plug_ins import DriverChoice
 from agents.driver import Battery, Pose, Scan
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.localising_turn import TURNS_S
 from agents.mission import brief
-from agents.plug_ins import DriverChoice
 from tests.agents.hardware.bad_drivers import BadDriver
 from tests.launcher.simulate.virtual_team.test_operator_orders import Trial
 from tests.missions import make_mission

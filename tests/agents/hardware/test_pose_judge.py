@@ -7,10 +7,10 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.core.scanned import Scanned
 from agents.driver import Pose
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.pose_judge import PoseJudge
-from agents.hardware.scanned import Scanned
 from agents.mission import brief
 from agents.ros2 import laser
 from planning.environment.ray_cast import cast_rays

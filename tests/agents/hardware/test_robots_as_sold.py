@@ -8,12 +8,12 @@ import msgspec
 import numpy as np
 import pytest
 
-from agents.hardware.simulator_body import SimulatorBody
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS, TICK_S
+from agents.core.plug_ins import DriverChoice
+from agents.core.wheel_limits import BUILT_IN_LIMITS, TICK_S
 from agents.mission import Mission
 from agents.peer.composition import Casting
-from agents.plug_ins import DriverChoice
 from agents.ros2.options import Ros2Options
+from agents.simulated.bodies.simulator_body import SimulatorBody
 from launcher.describe.scenario_file.preparation import make_mission, prepare
 from launcher.describe.scenario_file.robot_tables import drivers_of
 from launcher.describe.scenario_file.scenario import ScenarioFault, parse_scenario

@@ -9,9 +9,9 @@ import pytest
 import shapely
 
 from agents.driver import Pose, Scan
-from agents.hardware import simulated_scanner
 from agents.hardware.checked_scans import FRESH_S, LatestScan, checked_scan, judge_field, warn_of_field
-from agents.hardware.simulated_scanner import REACH_M, SimulatedScanner
+from agents.simulated.bodies import scanner as simulated_scanner
+from agents.simulated.bodies.scanner import REACH_M, SimulatedScanner
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from planning.guard.limits import SILENT_S

@@ -9,14 +9,14 @@ import pytest
 import shapely
 from msgspec import structs
 
+from agents.belief.locating.height import Barometer
+from agents.core.plug_ins import DriverChoice
+from agents.core.role import Publish, Woken
 from agents.driver import Pose, Ranged, Scan
 from agents.hardware.base_radio import BaseRadio
 from agents.hardware.checked_driver import CheckedDriver
 from agents.mission import brief
 from agents.peer.composition import Casting
-from agents.plug_ins import DriverChoice
-from agents.role import Publish, Woken
-from agents.sensing.height import Barometer
 from protocol.messages import AirPressure
 from tests.missions import make_mission
 from tests.small_building import house_floor

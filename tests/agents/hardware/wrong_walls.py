@@ -5,9 +5,9 @@ import math
 import numpy as np
 import shapely
 
+from agents.core.scanned import Scanned
 from agents.driver import Pose
 from agents.hardware.pose_judge import PoseJudge
-from agents.hardware.scanned import Scanned
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 

@@ -2,7 +2,7 @@
 
 import shapely
 
-from agents.mapping.areas import shapes_of
+from agents.belief.map_areas import shapes_of
 from agents.mapping.team_map import TeamMap
 from agents.mission import Scripted
 from agents.peer.composition import Casting

@@ -6,10 +6,10 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.driver import DiscDriver
-from agents.hardware.scanned import Scanned
+from agents.core.plug_ins import PolicyChoice
+from agents.core.scanned import Scanned
 from agents.mission import RangingModel, SimulatedFaults
-from agents.plug_ins import PolicyChoice
+from agents.simulated.bodies.disc import DiscDriver
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.world.start_floor import start_floor
@@ -266,6 +266,6 @@ def test_a_robot_whose_pose_is_good_to_two_decimetres_passes_a_door_of_eight(see
     settings = {**WHEELS, "pose_error_m": 0.2, "pose_jump_m": 0.17, "pose_noise_m": 0.01, "seed": seed}
     team = MappedTeam(floor, (0.6, 2.0), (4.7, 6.5), [(2.0, 3.0)], truth=floor, **settings)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("agents.hardware.localisation.JUMP_EVERY_S", 2.0)
+        patch.setattr("agents.simulated.bodies.localisation.JUMP_EVERY_S", 2.0)
         team.until(8.0)
     assert team.peers["robot1"].place[0] > 4.3 and not team.figures.wall_contacts and not team.trace.corrections

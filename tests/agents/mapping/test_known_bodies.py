@@ -5,10 +5,10 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 
-from agents.driver import DiscDriver
-from agents.hardware.scanned import Scanned
+from agents.core.scanned import Scanned
 from agents.mapping.known_bodies import KIT_STARTS_S, KnownBodies, LocatedPerson, _on_person
 from agents.mission import brief
+from agents.simulated.bodies.disc import DiscDriver
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
 from tests.agents.mapping.mapped_team import MappedTeam

@@ -5,14 +5,14 @@ from types import SimpleNamespace
 import numpy as np
 import shapely
 
+from agents.core.role import JobDone, Woken
 from agents.mapping.part_map import OUTLASTS_S, PartMap
 from agents.mapping.patches import PLAN
 from agents.mapping.tile_message import pack_tile
-from agents.role import JobDone, Woken
 from planning.environment import Environment
 from planning.mapping.raster import FREE, OCCUPIED, TILE
 from protocol.messages import ActingTasks, MapArea, MapCorrections, MapObservation, Term
-from tests.agents.team.parted_team import BEAT, VOTERS, Voter, heard
+from tests.agents.belief.team.parted_team import BEAT, VOTERS, Voter, heard
 
 ROOM = Environment([(0, 0), (10, 0), (10, 6), (0, 6)])
 CRATE = shapely.box(2.0, 2.0, 2.6, 2.6)

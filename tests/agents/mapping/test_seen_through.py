@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.mapping.areas import area_of, corrected_floor, shape_of
+from agents.belief.map_areas import area_of, corrected_floor, shape_of
 from agents.mapping.questions import first_doubts, opened_by_answer, with_questions
 from planning.environment import Environment
 from planning.world.corrected_world import corrected_world

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from agents.core.records import Lateness
 from agents.peer.lateness import GATHERED_S, LatenessGauge
-from agents.records import Lateness
 
 
 def test_wake_ups_of_a_second_make_one_record_and_none_is_lost_between_two() -> None:

@@ -1,7 +1,7 @@
 """The main loop of a live peer puts the recording last."""
 
+from agents.core.records import Lateness, Planned
 from agents.peer.peer_loop import RECORDS_WAIT_S, LaterRecords, PeerLoop
-from agents.records import Lateness, Planned
 from protocol.buses.inbox import Inbox
 
 

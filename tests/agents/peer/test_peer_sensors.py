@@ -11,12 +11,12 @@ from typing import Any, ClassVar
 import pytest
 from msgspec import structs
 
+from agents.core.role import Woken
 from agents.driver import Ranged
 from agents.hardware import checked_sensor
 from agents.mission import Mission, read_mission, write_mission
 from agents.peer import peer_sensors
 from agents.peer.peer_sensors import PeerSensors, Sensed
-from agents.role import Woken
 from agents.sensor import SensorTeam, SlantRange
 from launcher.describe.scenario_file.drivers import checked_drivers
 from launcher.describe.scenario_file.preparation import make_mission

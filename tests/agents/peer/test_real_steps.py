@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 from msgspec import structs
 
+from agents.belief.locating.height import Barometer, HeightWatch
+from agents.core.role import Publish, Woken
 from agents.mission import brief
 from agents.peer import phone_inlet
 from agents.peer.peer_sensors import counts_by_phone
-from agents.role import Publish, Woken
-from agents.sensing.height import Barometer, HeightWatch
 from agents.sensor import MotionReading
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault

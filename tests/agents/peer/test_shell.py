@@ -9,10 +9,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from msgspec import structs
 
-from agents.driver import DiscDriver
-from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell, read
-from agents.records import AnyRecord, JobFailure, LogLine, Mishap, Track
-from agents.role import (
+from agents.core.records import AnyRecord, JobFailure, LogLine, Mishap, Track
+from agents.core.role import (
     RETRY_S,
     Compute,
     Drive,
@@ -27,6 +25,8 @@ from agents.role import (
     Woken,
     Written,
 )
+from agents.peer.shell import MAXIMUM_OPERATORS, PeerShell, read
+from agents.simulated.bodies.disc import DiscDriver
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received
 from protocol.keys import Address
 from protocol.messages import AnyBody, Envelope, Goal, Heartbeat, Point, RangeRequest, State, Vote, decode, encode

@@ -7,10 +7,10 @@ from contextlib import suppress
 
 import pytest
 
-from agents.leading.leadership import PLANNING
+from agents.core.role import Compute
+from agents.leader.leadership import PLANNING
 from agents.peer import worker
 from agents.peer.right_of_way import RightOfWay
-from agents.role import Compute
 
 
 def outcome(job, record=lambda *_: None):

@@ -8,13 +8,13 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.leading.planner.gap_stops import GapStops
-from agents.leading.planner.leash import hold_on_leash
+from agents.belief.links.link_margins import Margins, Reading
+from agents.leader.foresight.uncrossing import uncross
+from agents.leader.planner.gap_stops import GapStops
+from agents.leader.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies.assignment import assign
-from agents.policies.foresight.uncrossing import uncross
 from agents.policies.robot_modes import Transition
-from agents.team.link_margins import Margins, Reading
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
 from planning.environment import Environment

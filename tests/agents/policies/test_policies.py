@@ -13,8 +13,8 @@ import shapely
 from msgspec import structs
 
 import maps
+from agents.core.plug_ins import PolicyChoice, UnfitPlugIn
 from agents.peer.composition import Casting
-from agents.plug_ins import PolicyChoice, UnfitPlugIn
 from agents.policies import Posts, Site, Situation
 from agents.policies.checked_posts import UnfitPosts, ask_policy
 from agents.policies.convoy import Convoy

@@ -7,9 +7,9 @@ import math
 import numpy as np
 import pytest
 
+from agents.belief.locating.target_set import TargetSet
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.whereabouts import Whereabouts
-from agents.sensing.target_set import TargetSet
 from agents.thesis.deployments.constants import RANGING
 from agents.thesis.deployments.ranging_places import RangingPlaces
 from planning.environment import Environment

@@ -7,10 +7,10 @@ import math
 import numpy as np
 import pytest
 
+from agents.belief.locating.target_set import TargetSet
+from agents.belief.tracking.constants import SEARCH
 from agents.policies.constants import DEPLOYMENTS
 from agents.policies.reachable_ways import ReachableWays, thin
-from agents.sensing.target_set import TargetSet
-from agents.tracking.constants import SEARCH
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length

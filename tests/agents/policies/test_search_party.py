@@ -10,16 +10,16 @@ import numpy as np
 import pytest
 from msgspec import structs
 
+from agents.belief.tracking.constants import SEARCH
 from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
-from agents.tracking.constants import SEARCH
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import Placement, Router
-from tests.agents.leading.planner.test_team_planner import cast, plan
+from tests.agents.leader.planner.test_team_planner import cast, plan
 from tests.agents.thesis.stages.test_motion_planner import BASE, HALL, stand
 from tests.missions import WHOLE_DEPLOYMENTS
 

@@ -8,7 +8,7 @@ import shapely
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
-from agents.mapping.areas import area_of
+from agents.belief.map_areas import area_of
 from agents.ros2 import map_grid
 from planning.environment import Environment
 

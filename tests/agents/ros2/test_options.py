@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
+from agents.core.plug_ins import DriverChoice, UnfitPlugIn
 from agents.hardware.loading import check
-from agents.plug_ins import DriverChoice, UnfitPlugIn
 from agents.ros2.ros2_driver import Ros2Driver
 
 ROUTER = {"zenoh_router": "tcp/127.0.0.1:7447"}

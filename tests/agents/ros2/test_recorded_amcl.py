@@ -6,9 +6,9 @@ import numpy as np
 import pytest
 from scipy import ndimage
 
-from agents.hardware.frames import composed
+from agents.core.frames import composed
+from agents.core.scanned import Scanned
 from agents.hardware.pose_judge import PoseJudge
-from agents.hardware.scanned import Scanned
 from agents.ros2.body_place import error_of, place_of
 from agents.ros2.locating.locator import Locator
 from agents.ros2.options import Ros2Options

@@ -7,8 +7,8 @@ import pytest
 import shapely
 
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.virtual_team.simulation import simulate
 from tests.agents.ros2.virtual_turtlebot import virtual_time
 from tests.processes.stock_senses import ROOMS

@@ -9,10 +9,10 @@ import pytest
 from msgspec import structs
 
 import maps
+from agents.core.records import LogLine
+from agents.core.role import Compute, Heard, JobDone, Publish, Record, Woken
 from agents.policies.request import Bids
 from agents.policies.whereabouts import announce
-from agents.records import LogLine
-from agents.role import Compute, Heard, JobDone, Publish, Record, Woken
 from agents.thesis.auction import AGAIN_S, BIDDING, DESCRIBING, OPEN_S, Auctioneer
 from agents.thesis.deployments.auction_lot import AuctionLot, from_auction, to_auction
 from agents.thesis.deployments.deployment_planner import DeploymentPlanner

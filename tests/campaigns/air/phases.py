@@ -9,8 +9,8 @@ from itertools import pairwise
 
 import numpy as np
 
-from agents.records import Track
-from launcher.review.judging.recordings import read_records
+from agents.core.records import Track
+from launcher.review.judging.storage.recordings import read_records
 from launcher.review.trace.leader_terms import find_leader_terms
 from tests.campaigns.air.medium import Medium
 from tests.campaigns.air.team import BULK_BYTES, Team

@@ -10,7 +10,7 @@ import numpy as np
 import shapely
 from numpy.random import Generator
 
-from launcher.review.judging.break_causes import Cause
+from launcher.review.judging.breaks.break_causes import Cause
 from planning.arrays import Floats
 from tests.campaigns.break_causes.walks import DEAD_DB, START_ROW, STARTS_S, Walk, draw_walk
 

@@ -11,11 +11,11 @@ from typing import Final
 
 from msgspec import structs
 
+from agents.core.records import Advised, AnyRecord, Lateness, Measured, Obeyed, Told, Track
 from agents.mission import Mission
-from agents.records import Advised, AnyRecord, Lateness, Measured, Obeyed, Told, Track
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.measured_breaks import MeasuredBreak, find_measured_breaks
+from launcher.review.judging.breaks.measured_breaks import MeasuredBreak, find_measured_breaks
 from launcher.review.trace.lean_records import without_drawings
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate

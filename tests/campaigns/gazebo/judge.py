@@ -9,8 +9,8 @@ from matplotlib.figure import Figure
 
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import review_run
-from launcher.review.judging.recordings import read_records
 from launcher.review.judging.report import measure
+from launcher.review.judging.storage.recordings import read_records
 from planning.paths.polyline import length
 from protocol.messages import AlarmReport
 from tests.campaigns.gazebo.own_robot import LEAST_CONTACT, find_stragglers, is_navigated, judge_locks, read_locks

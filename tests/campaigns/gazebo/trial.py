@@ -14,7 +14,7 @@ import shapely
 from PIL import Image
 
 from agents.hardware.simulator_clock import SIMULATOR_CLOCK, SimulatorClock
-from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.gazebo.export import SCENARIO
 from launcher.simulate.gazebo.programs import BRIDGE_END, PATIENCE_S, SERVER, WITH_GAZEBO, Programs

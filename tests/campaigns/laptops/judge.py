@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from launcher.review.judging.measured_contact import MeasuredContact
+from launcher.review.judging.breaks.measured_contact import MeasuredContact
 from protocol.messages import Point
 
 WITHIN_POINTS = 5.0

@@ -7,9 +7,9 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
+from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.belief.locating.sighted_set import SightedSet
 from agents.mission import RangingModel
-from agents.sensing.shared_estimate import SharedEstimate
-from agents.sensing.sighted_set import SightedSet
 from agents.simulated.transponder import Transponder
 from estimation.measurements.shared_ranges import SharedRanges
 from tests.faults.mutants.registry import Patch, mutant

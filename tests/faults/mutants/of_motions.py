@@ -7,7 +7,7 @@ from typing import Any
 
 from msgspec import structs
 
-from agents.team.allegiance import Allegiance
+from agents.belief.team.election import Allegiance
 from agents.thesis.stages import dispatcher
 from agents.thesis.stages.earlier_plans import EarlierPlans
 from agents.thesis.stages.leader_term import LeaderTerm

@@ -6,8 +6,8 @@ from typing import Any
 
 from msgspec import structs
 
+from agents.belief.team.election import Allegiance
 from agents.peer.shell import PeerShell
-from agents.team.allegiance import Allegiance
 from agents.thesis.stages.dispatcher import Dispatcher
 from protocol.election.obedience import Obedience
 from protocol.messages import Authority, MemberTree, Term, Topology, Warrant

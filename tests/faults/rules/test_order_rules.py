@@ -7,8 +7,6 @@ from typing import Any, cast
 
 import pytest
 
-from launcher.simulate.rules.order_rules import MotionRules
-from launcher.simulate.rules.violation import BrokenRule
 from protocol.messages import (
     Authority,
     DeploymentOrder,
@@ -20,6 +18,8 @@ from protocol.messages import (
     State,
     Warrant,
 )
+from tests.faults.invariants.order_rules import MotionRules
+from tests.faults.invariants.violation import BrokenRule
 
 STAGES = 4
 """Of 1 m each."""

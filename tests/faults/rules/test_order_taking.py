@@ -8,13 +8,13 @@ from typing import Any, cast
 
 import pytest
 
-from agents.leading.orders import first_order
-from agents.team.standing_orders import StandingOrders
-from agents.team.topology import TeamTree
+from agents.belief.team.standing_orders import StandingOrders
+from agents.belief.team.topology import TeamTree
+from agents.leader.orders import first_order
 from agents.thesis.auction import Auctioneer
-from launcher.simulate.rules.order_rules import OrderRules
-from launcher.simulate.rules.violation import BrokenRule
 from protocol.messages import Auction, AuctionAim, Authority, DeploymentOrder, Envelope, Topology, Warrant
+from tests.faults.invariants.order_rules import OrderRules
+from tests.faults.invariants.violation import BrokenRule
 
 KINDS = {"deployment": StandingOrders, "topology": TeamTree, "auction": Auctioneer}
 """And which part of a mind takes them."""

@@ -6,10 +6,10 @@ from types import SimpleNamespace
 import pytest
 
 from launcher.review.trace.ground_ledger import GroundLedger
-from launcher.simulate.rules.body_rules import BodyRules
-from launcher.simulate.rules.person_rules import PersonRules
-from launcher.simulate.rules.violation import BrokenRule
 from protocol.messages import Grants, GroundReport, Holding
+from tests.faults.invariants.body_rules import BodyRules
+from tests.faults.invariants.person_rules import PersonRules
+from tests.faults.invariants.violation import BrokenRule
 from tests.faults.rules.test_ground_ledger import number, rules
 from tests.launcher.review.judging.two_storeys import FIRST, FLIGHT, GROUND, at, house, upwards
 from tests.launcher.review.trace.test_true_space import LOWER, UPPER, tower

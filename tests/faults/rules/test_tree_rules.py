@@ -10,8 +10,6 @@ from typing import Any, cast
 import pytest
 
 from launcher.review.trace.recorded_rules import spans
-from launcher.simulate.rules.tree_rules import TreeRules
-from launcher.simulate.rules.violation import BrokenRule
 from protocol.election.membership import Presence
 from protocol.messages import (
     AnyBody,
@@ -32,6 +30,8 @@ from protocol.messages import (
     Warrant,
 )
 from protocol.tree.negotiation import ROUNDS
+from tests.faults.invariants.tree_rules import TreeRules
+from tests.faults.invariants.violation import BrokenRule
 
 MEMBERS = ("base", "robot1", "robot2", "agent")
 CHAIN: tuple[NamedEdge, ...] = (("base", "robot1"), ("robot1", "robot2"), ("robot2", "agent"))

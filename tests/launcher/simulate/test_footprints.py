@@ -7,25 +7,25 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 
-from agents.hardware.differential import DifferentialDriver
 from agents.ros2.mission_markers import MissionMarkers
+from agents.simulated.bodies.differential import DifferentialDriver
+from agents.simulated.bodies.hull import Hull
+from agents.simulated.bodies.hull_bumper import HullBumper
 from agents.simulated.changing_floor import ChangingFloor
-from agents.simulated.hull import Hull
-from agents.simulated.hull_bumper import HullBumper
 from agents.simulator import SimulatedDisc, SimulatorSetup
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
-from launcher.review.judging.contacts import find_agent_contacts, find_overlaps
-from launcher.review.judging.hits import describe_hits
 from launcher.review.judging.report import measure
-from launcher.review.judging.wall_contacts import find_wall_contacts
+from launcher.review.judging.safety.contacts import find_agent_contacts, find_overlaps
+from launcher.review.judging.safety.hits import describe_hits
+from launcher.review.judging.safety.wall_contacts import find_wall_contacts
 from launcher.review.trace.mission_trace import Trail
-from launcher.simulate.rules import body_rules
-from launcher.simulate.rules.violation import BrokenRule
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.footprint import rectangle
 from protocol.messages import State
+from tests.faults.invariants import body_rules
+from tests.faults.invariants.violation import BrokenRule
 
 HULL = Hull(0.5, rectangle(0.8, 0.6))
 ALLEY = Environment([(0, 0), (5, 0), (5, 0.8), (0, 0.8)])

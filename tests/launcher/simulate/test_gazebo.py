@@ -14,7 +14,7 @@ from shapely import affinity
 from typer.testing import CliRunner
 
 from agents.ros2.options import Ros2Options
-from agents.simulated.body_places import BODIES, BodyPlaces
+from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.run.live.puppeteer import Puppeteer

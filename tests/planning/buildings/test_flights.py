@@ -5,9 +5,9 @@ import math
 import numpy as np
 import pytest
 
-from agents.hardware.simulated_scanner import RAYS
-from agents.simulated.scanner_ranges import find_ranges
-from agents.situation.map_report import describe_building, rebuild
+from agents.reporting.map_report import describe_building, rebuild
+from agents.simulated.bodies.scanner import RAYS
+from agents.simulated.bodies.scanner_ranges import find_ranges
 from planning.environment import Environment
 from planning.environment.floor_cast import SCANNER_M, cast_on_floor
 from planning.environment.sight_across import trace_lines

@@ -2,7 +2,7 @@
 
 import numpy as np
 
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS
+from agents.core.wheel_limits import BUILT_IN_LIMITS
 from planning.guard.body import BodyState
 from planning.guard.scene import Commands, Hazard, Motion, Scene
 from planning.guard.verdict import judge

@@ -6,9 +6,9 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS
-from agents.scanner_limits import ScannerLimits
-from agents.scene.fresh_track import FreshTrack
+from agents.core.scanner_limits import ScannerLimits
+from agents.core.wheel_limits import BUILT_IN_LIMITS
+from agents.robot.perception.fresh_track import FreshTrack
 from planning.guard.scene import ScanScene
 from tests.missions import steered_body
 from tests.planning.guard.scenes import MISSION, hazard_at, permitted, scene_of

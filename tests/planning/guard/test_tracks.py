@@ -6,9 +6,9 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.hardware.differential import DifferentialDriver
-from agents.hardware.wheel_limits import GAIN_M_S2, LATE_S, TICK_S
-from agents.scene.measured_motion import MotionWatch
+from agents.core.wheel_limits import GAIN_M_S2, LATE_S, TICK_S
+from agents.robot.perception.measured_motion import MotionWatch
+from agents.simulated.bodies.differential import DifferentialDriver
 from planning.guard.body import BodyState, Dynamics, advance, next_speed
 from planning.guard.limits import yield_to
 from planning.guard.outlines import Margin

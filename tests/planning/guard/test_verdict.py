@@ -7,9 +7,9 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.hardware.wheel_limits import BUILT_IN_LIMITS
-from agents.hold_ups import HOLD_UPS
-from agents.steering.lateness import DURATIONS
+from agents.core.hold_ups import HOLD_UPS
+from agents.core.wheel_limits import BUILT_IN_LIMITS
+from agents.robot.steering.lateness import DURATIONS
 from planning.guard.body import BodyState
 from planning.guard.limits import LIMITS
 from planning.guard.scene import Commands, FlightEntry, Motion, ScanScene, Scene
@@ -46,7 +46,7 @@ def test_the_names_of_the_limits_stay():
 
 def test_each_limit_has_words_and_a_case():
     names = {one.__name__ for one in LIMITS}
-    assert HOLD_UPS.keys() - {"teammate", "passer_by", "choice", "stuck"} == names, "see agents/hold_ups.py"
+    assert HOLD_UPS.keys() - {"teammate", "passer_by", "choice", "stuck"} == names, "see agents/core/hold_ups.py"
     names.remove("backing")  # it binds only in reverse: see test_backing.py
     assert {name for name, _ in BINDING} == names, "add a scene in which the limit binds to BINDING"
 

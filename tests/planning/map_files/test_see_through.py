@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import shapely
 
-from agents.mapping.areas import area_of, corrected_floor
+from agents.belief.map_areas import area_of, corrected_floor
 from launcher.api import simulate_scenario
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap

@@ -6,14 +6,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, cast
 
+from agents.core.naming import PERSONS, Naming
 from agents.driver import Driver
 from agents.hardware.checked_answers import AGENT
 from agents.hardware.loading import BUILT_IN, ROS_2_POSE_DRIVER, load, range_targets
+from agents.hardware.uwb.kits import KITS
 from agents.mission import Mission, brief
-from agents.naming import PERSONS, Naming
 from agents.peer.peer_sensors import needs_pressure
 from agents.peer.sensor_loading import load_sensor, offers
-from agents.uwb.kits import KITS
 from launcher.run.hosts.kit.survey import DRIVER
 
 

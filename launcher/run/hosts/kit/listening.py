@@ -21,8 +21,8 @@ import msgspec
 from agents.hardware.checked_sensor import CheckedSensor
 from agents.mission import Mission
 from agents.peer.peer_sensors import sensor_team
+from agents.peer.runtime import tie_to
 from agents.peer.sensor_loading import build_sensor
-from agents.runtime import tie_to
 from launcher.run.hosts.kit.devices import Device, devices_of, stated_owners
 from launcher.run.hosts.kit.driver_sensor import DriverSensor
 from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey

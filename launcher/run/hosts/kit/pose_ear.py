@@ -10,11 +10,11 @@ from time import monotonic
 
 from msgspec import structs
 
+from agents.core.records import Mishap
 from agents.hardware.checked_agent import CheckedAgent
 from agents.hardware.checked_sensor import Readings
 from agents.hardware.loading import build
 from agents.mission import Mission, brief
-from agents.records import Mishap
 from launcher.run.hosts.kit.survey import DeviceSurvey, PoseSurvey
 from launcher.run.hosts.kit.tally import Tally
 from protocol.messages import Intent, Point

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final
 
+from agents.belief.locating.height import PA_PER_M, PERIOD_S
 from agents.peer.peer_sensors import needs_pressure
-from agents.sensing.height import PA_PER_M, PERIOD_S
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.kit.devices import Device
 from launcher.run.hosts.kit.starts import Starts

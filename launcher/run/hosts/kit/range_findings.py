@@ -6,8 +6,8 @@ import math
 from collections.abc import Iterator
 from typing import Final
 
+from agents.hardware.uwb.kits import KITS
 from agents.mission import brief
-from agents.uwb.kits import KITS
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.kit.devices import Device, stated_owners
 from launcher.run.hosts.kit.starts import Apart, Starts

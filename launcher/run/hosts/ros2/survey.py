@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass, field
 from typing import Any, Final
 
+from agents.core.scanned import Scanned
 from agents.driver import Pose, Scan
 from agents.hardware.checked_scans import checked_scan
-from agents.hardware.scanned import Scanned
 from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.graph import Endpoint
 from agents.ros2.middleware import LOOPBACK

@@ -12,9 +12,9 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from agents.core.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from agents.hardware.profiles import PROFILES, RobotProfile
 from agents.ros2.options import Ros2Options
-from agents.scanner_limits import BUILT_IN_SCANNER, ScannerLimits
 from launcher.describe.scenario_file.robot_tables import ROS_2
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
 from launcher.describe.starter.example_files import EXAMPLES

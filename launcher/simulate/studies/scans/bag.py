@@ -9,7 +9,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.hardware.frames import SAME_FRAME, Place, composed, inverted
+from agents.core.frames import SAME_FRAME, Place, composed, inverted
 from agents.ros2.body_place import place_of, stamp_of
 from agents.ros2.locating.tf_place import BASE_FRAMES, SHARED, TfPlace
 from agents.ros2.locating.transforms import TransformTree

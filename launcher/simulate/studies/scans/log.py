@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 import numpy as np
 
-from agents.hardware.frames import SAME_FRAME, Place, composed, inverted
+from agents.core.frames import SAME_FRAME, Place, composed, inverted
 from planning.arrays import Floats
 
 SMOOTHED_S: Final = 0.5

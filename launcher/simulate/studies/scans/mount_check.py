@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 from scipy.spatial import KDTree
 
-from agents.hardware.frames import Place, composed, inverted
+from agents.core.frames import Place, composed, inverted
 from agents.ros2.body_place import stamp_of
 from launcher.simulate.studies.scans.log import LaserLog
 from planning.arrays import Floats

@@ -14,8 +14,8 @@ import rerun as rr
 import rerun.blueprint as rrb
 from numpy.typing import ArrayLike
 
-from agents.peer.recording.recorder_file import RecordingFile
-from agents.peer.recording.recorder_style import AGENT, CUT_OFF, FRONTIER, GAP, ROBOT, WALL
+from agents.reporting.recording.recorder_file import RecordingFile
+from agents.reporting.recording.recorder_style import AGENT, CUT_OFF, FRONTIER, GAP, ROBOT, WALL
 from launcher.simulate.studies.scans.replay import Answer, Period, Replay
 from launcher.simulate.studies.scans.sentences import name_cause
 from planning.arrays import Floats

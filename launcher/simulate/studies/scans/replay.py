@@ -14,18 +14,18 @@ from typing import Any, Final, NamedTuple
 
 import numpy as np
 
+from agents.core.frames import Place, composed
+from agents.core.scanned import Scanned
 from agents.hardware.checked_scans import checked_scan
-from agents.hardware.frames import Place, composed
 from agents.hardware.pose_judge import PoseJudge
-from agents.hardware.scanned import Scanned
 from agents.mapping.known_bodies import KnownBodies
 from agents.mapping.map_tables import Atlas
 from agents.mapping.surveyor import Surveyor
 from agents.peer.planners import roadmap_for
+from agents.robot.perception.scan_view import ScanView
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import SILENT_S
-from agents.scene.scan_view import ScanView
 from launcher.simulate.studies.scans.log import LaserLog
 from launcher.simulate.studies.scans.robot import StudiedRobot
 from planning.arrays import Bools, Floats

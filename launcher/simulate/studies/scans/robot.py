@@ -9,11 +9,11 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from agents.briefing import Briefing, RobotTraits
+from agents.core.briefing import Briefing, RobotTraits
 from agents.hardware.profiles import AMCL_ERROR_M, ROS_LATENCY_S, ROS_USUAL_LATENCY_S, SHORT_TIMEOUT_S, ProfileName
 from agents.mission import brief
+from agents.robot.perception.body import SteeredBody
 from agents.ros2.options import Ros2Options
-from agents.scene.body import SteeredBody
 from launcher.describe.scenario_file.drivers import checked_drivers
 from launcher.describe.scenario_file.preparation import make_mission
 from launcher.describe.scenario_file.scenario import ScenarioFault, parse_scenario

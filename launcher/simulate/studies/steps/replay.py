@@ -9,16 +9,16 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.briefing import Person, Tag
-from agents.role import Heard, Publish, Woken
-from agents.sensing.step_counter import LATE_S
-from agents.sensing.step_reporter import StepReporter
-from agents.situation.estimate_report import report_track
-from agents.tracking.evidence import Moment
-from agents.tracking.late_steps import LateSteps
-from agents.tracking.likely_place import find_likely_place
-from agents.tracking.particle_filter import ParticleFilter
-from agents.tracking.samples import spread
+from agents.belief.locating.step_counter import LATE_S
+from agents.belief.locating.step_reporter import StepReporter
+from agents.belief.tracking.evidence import Moment
+from agents.belief.tracking.late_steps import LateSteps
+from agents.belief.tracking.likely_place import find_likely_place
+from agents.belief.tracking.particle_filter import ParticleFilter
+from agents.belief.tracking.samples import spread
+from agents.core.briefing import Person, Tag
+from agents.core.role import Heard, Publish, Woken
+from agents.reporting.estimate_report import report_track
 from estimation.steps.detector import StepDetector
 from estimation.steps.step import MotionReading, Strides
 from planning.arrays import Floats

@@ -12,9 +12,9 @@ from typing import Final
 
 from msgspec import structs
 
+from agents.core.records import AnyRecord
 from agents.mission import Mission, Wandering
 from agents.peer.composition import Casting
-from agents.records import AnyRecord
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
 from launcher.review.judging.report import measure

@@ -1,4 +1,4 @@
-/** What a robot that steers itself does, in the words of agents/wording.py. */
+/** What a robot that steers itself does, in the words of agents/core/wording.py. */
 
 import { shortened } from "./words.js";
 

@@ -1,4 +1,4 @@
-/** A gap in the chain, in the words of agents/gap_words.py, and the robots that the chain depends on. */
+/** A gap in the chain, in the words of agents/core/gap_text.py, and the robots that the chain depends on. */
 
 import { listed } from "./words.js";
 

@@ -1,4 +1,4 @@
-/** What sentences call the agents of the mission that is shown, as in agents/naming.py. */
+/** What sentences call the agents of the mission that is shown, as in agents/core/naming.py. */
 
 /** @import {Mission} from "./types.js" */
 

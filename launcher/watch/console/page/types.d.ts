@@ -27,7 +27,7 @@ export interface Mission {
   built_in: string[];
   /** Which agents are robots, and whether any is a person. */
   naming: { robots: string[]; has_persons: boolean };
-  /** The cause of a hold-up → its words; agents/hold_ups.py describes them. */
+  /** The cause of a hold-up → its words; agents/core/hold_ups.py describes them. */
   hold_ups: {
     [cause: string]: { one: string; after_name: string; has_place: boolean; joined_by: string; makes_rest: boolean };
   };

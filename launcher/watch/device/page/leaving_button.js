@@ -5,7 +5,7 @@ import { part, setText } from "./lists.js";
 /** @import {Talk} from "./talk/talk.js" */
 /** @import {Advice} from "./types.js" */
 
-// The person's peer looks for these words (agents/situation/advice/leaving_taps.py).
+// The person's peer looks for these words (agents/leader/advice/leaving_taps.py).
 const LEAVING = "I am leaving";
 const STAYING = "I am staying";
 

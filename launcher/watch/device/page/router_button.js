@@ -15,7 +15,7 @@ export class RouterButton {
   /** @param {Talk} talk */
   constructor(talk) {
     part("router").onclick = () => {
-      // The person's peer looks for these words (agents/situation/advice/router_taps.py).
+      // The person's peer looks for these words (agents/leader/advice/router_taps.py).
       talk.write("text", `I have put ${this.#router} down.`);
       [this.#confirmed, this.#asked_ms] = [{ router: this.#router, at_ms: performance.now() }, -Infinity];
       part("router").hidden = true;

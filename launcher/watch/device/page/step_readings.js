@@ -17,7 +17,7 @@ const AGAIN_MS = 1000;
 
 const MOST_READINGS = 120;
 
-/** The radio waits no longer than this for readings (LATE_S in agents/sensing/step_counter.py). */
+/** The radio waits no longer than this for readings (LATE_S in agents/belief/locating/step_counter.py). */
 const KEPT_S = 20;
 
 /** Sensors that have been silent for this long give no readings. */

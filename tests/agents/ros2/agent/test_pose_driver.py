@@ -5,12 +5,12 @@ from types import SimpleNamespace
 
 import pytest
 
+from agents.core.advice_text import make_advice
 from agents.ros2.agent import pose_driver
 from agents.ros2.agent.options import Ros2PoseOptions
 from agents.ros2.agent.speed_limit import SPEED_LIMIT
 from agents.ros2.commands import path_message
 from agents.ros2.messages import message
-from agents.situation.advice.advice_words import make_advice
 from tests.agents.ros2.stand_ins import EXAMPLE, Domain, TruthfulAmcl
 
 ROUTER = "tcp/127.0.0.1:7447"  # never dialled; with it, the options need no DDS

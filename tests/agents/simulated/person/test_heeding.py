@@ -3,8 +3,8 @@
 import pytest
 from msgspec import structs
 
+from agents.core.advice_text import AT_THE_END, make_advice
 from agents.simulated.person.heeding import Heeding
-from agents.situation.advice.advice_words import AT_THE_END, make_advice
 
 
 @pytest.mark.parametrize(

@@ -10,10 +10,10 @@ import pytest
 import shapely
 from msgspec import structs
 
-from agents.mind import Mind
+from agents.core.composite_role import Mind
+from agents.core.records import Aimed
+from agents.core.role import Heard
 from agents.mission import Behaviour, OnDemand, Scripted
-from agents.records import Aimed
-from agents.role import Heard
 from agents.simulated.person.behaviour import begin
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap

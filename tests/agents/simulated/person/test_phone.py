@@ -112,6 +112,8 @@ def test_the_phone_and_the_filter_share_only_the_types_of_steps_and_of_positions
         "planning.space.Space",
         "protocol.messages.Point",
     }
-    files = [file for folder in ("agents/tracking", "estimation/steps") for file in (ROOT / folder).rglob("*.py")]
+    files = [
+        file for folder in ("agents/belief/tracking", "estimation/steps") for file in (ROOT / folder).rglob("*.py")
+    ]
     assert files
     assert not [name for file in files for name in imports_of(file) if "simulated" in name]

@@ -7,7 +7,7 @@ from itertools import pairwise
 import numpy as np
 import pytest
 
-from agents.mind import Mind
+from agents.core.composite_role import Mind
 from agents.mission import Replay, brief
 from agents.simulated.person.replayed_agent import ReplayedAgent
 from protocol.messages import GoalReply, Intent

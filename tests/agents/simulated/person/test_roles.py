@@ -8,10 +8,10 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agents.mind import Mind
+from agents.belief.team.election import Allegiance
+from agents.core.composite_role import Mind
+from agents.core.role import Heard, JobDone, Written
 from agents.peer.composition import Casting
-from agents.role import Heard, JobDone, Written
-from agents.team.allegiance import Allegiance
 from planning.environment import Environment
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.election.election_states import Standing

@@ -8,9 +8,9 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.mind import Mind
+from agents.core.composite_role import Mind
+from agents.core.role import Heard
 from agents.mission import Behaviour, Evading, Touring, Wandering
-from agents.role import Heard
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.evasion import PITCH_M, Evasion
 from agents.simulated.person.tour import FAR, Tour

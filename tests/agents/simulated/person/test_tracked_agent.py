@@ -3,10 +3,10 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
-from agents.mind import Mind
+from agents.core.composite_role import Mind
+from agents.core.records import Track
+from agents.core.role import Heard
 from agents.mission import Behaviour, Mission, OnDemand, Scripted, Wandering
-from agents.records import Track
-from agents.role import Heard
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.tracked_agent import REMEMBERED_GOALS
 from planning.environment import Environment

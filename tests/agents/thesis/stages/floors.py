@@ -10,5 +10,5 @@ from planning.paths.corner_paths import list_corners
 
 
 def floor_of(environment: Environment) -> Any:
-    """Stands in for a :class:`agents.steering.snapshot.SteeredFloor`."""
+    """Stands in for a :class:`agents.robot.steering.snapshot.SteeredFloor`."""
     return SimpleNamespace(possible=environment, corners=list_corners(environment))

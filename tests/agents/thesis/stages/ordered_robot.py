@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from agents.mind import Mind
+from agents.belief.locating.announced_place import AnnouncedPlace
+from agents.belief.team.latest_reports import LatestReports
+from agents.core.composite_role import Mind
+from agents.core.records import Track
+from agents.core.role import Heard, JobDone
 from agents.mission import Mission, brief
-from agents.records import Track
-from agents.role import Heard, JobDone
-from agents.sensing.announced_place import AnnouncedPlace
-from agents.team.latest_reports import LatestReports
 from agents.thesis.stages.certificate_judge import certified_precedences
 from agents.thesis.stages.right_of_way import RightOfWay
 from agents.thesis.stages.robot import CERTIFICATE, Robot

@@ -8,8 +8,8 @@ from random import Random
 
 import numpy as np
 
+from agents.belief.team.motion_message import to_motion
 from agents.hardware.path_follower import Leg
-from agents.team.motion_message import to_motion
 from agents.thesis.stages.retreat import Terms
 from agents.thesis.stages.stage_follower import StageFollower
 from planning import Environment, certify

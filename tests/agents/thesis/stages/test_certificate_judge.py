@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from msgspec import structs
 
+from agents.belief.team.motion_message import to_schedule
 from agents.mission import Mission
-from agents.team.motion_message import to_schedule
 from agents.thesis.stages.certificate_judge import Judge, certificate_judge
 from planning.environment import Environment
 from planning.motion_plan import Schedule

@@ -11,10 +11,10 @@ import numpy as np
 import pytest
 from msgspec import structs
 
+from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.standing_orders import StandingOrders
+from agents.core.role import Heard
 from agents.mission import Mission, brief
-from agents.role import Heard
-from agents.team.latest_reports import LatestReports
-from agents.team.standing_orders import StandingOrders
 from agents.thesis.stages.earlier_plans import EarlierPlans
 from agents.thesis.stages.lost_robots import NOBODY
 from planning.paths.polyline import distance, length, tail, walk

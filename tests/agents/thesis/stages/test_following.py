@@ -3,10 +3,10 @@
 import numpy as np
 import pytest
 
-from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
+from agents.core.wheel_limits import OFF_M, braking_m, braking_s
+from agents.leader.foresight import cost_terms
+from agents.leader.foresight.cost_term import CostTerm
 from agents.mission import RangingModel, Replay, Scripted
-from agents.policies.foresight import cost_terms
-from agents.policies.foresight.cost_term import CostTerm
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment

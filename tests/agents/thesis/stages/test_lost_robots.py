@@ -16,7 +16,7 @@ from agents.thesis.stages.unheard_members import APART
 from planning.paths.polyline import distance, length, walk
 from protocol.election import LEASE_S
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress, State
-from tests.agents.leading.known_starts import KnownStarts
+from tests.agents.leader.known_starts import KnownStarts
 
 RADIUS_M = 0.2
 

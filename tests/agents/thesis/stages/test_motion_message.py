@@ -8,7 +8,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from msgspec import structs
 
-from agents.team.motion_message import InvalidMotion, end_stage, to_motion, to_schedule
+from agents.belief.team.motion_message import InvalidMotion, end_stage, to_motion, to_schedule
 from planning.motion_plan import Schedule, TimedPath
 from planning.scheduling.continuation import assemble
 from protocol.messages import MemberWay, OrderedMotion, Point

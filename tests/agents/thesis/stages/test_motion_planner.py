@@ -9,10 +9,10 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.leading.planner.result import Option
+from agents.belief.team.motion_message import end_stage, to_schedule
+from agents.leader.planner.result import Option
 from agents.mission import Mission, RosterEntry
 from agents.policies.whereabouts import announce
-from agents.team.motion_message import end_stage, to_schedule
 from agents.thesis.deployments.assignment import assign
 from agents.thesis.stages.certificate_judge import certificate_judge
 from agents.thesis.stages.motion_planner import MotionPlanner

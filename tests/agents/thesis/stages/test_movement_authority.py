@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agents.team.motion_message import check, end_stage, piece, to_schedule
+from agents.belief.team.motion_message import check, end_stage, piece, to_schedule
 from agents.thesis.stages.movement_authority import Discontinuity, MovementAuthority, Onset
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 

@@ -10,8 +10,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from agents.belief.team.motion_message import to_schedule
 from agents.hardware.path_follower import STANDING
-from agents.team.motion_message import to_schedule
 from agents.thesis.stages.stage_follower import StageFollower
 from protocol.messages import OrderedMotion, Progress
 from tests.agents.thesis.stages.staged_rows import EPOCH, Lengths, follower, lengths, motion, name

@@ -8,10 +8,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 from msgspec import structs
 
-from agents.hardware import wheel_limits as limits
+from agents.belief.locating.announced_place import AnnouncedPlace
+from agents.core import wheel_limits as limits
 from agents.hardware.path_follower import STANDING, Leg, straight_to
 from agents.mission import brief
-from agents.sensing.announced_place import AnnouncedPlace
 from agents.thesis.stages.right_of_way import RightOfWay
 from planning.environment import Environment
 from planning.guard.tracks import PERSON_M_S2

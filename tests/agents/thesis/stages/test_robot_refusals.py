@@ -7,7 +7,7 @@ import math
 import pytest
 from msgspec import structs
 
-from agents.role import JobDone
+from agents.core.role import JobDone
 from protocol.messages import Point, Progress
 from tests.agents.life import Life
 from tests.agents.thesis.stages.ordered_robot import BAD, certify, go, order, send, state

@@ -10,8 +10,8 @@ import networkx
 import numpy as np
 import pytest
 
+from agents.belief.team.motion_message import end_stage, to_motion
 from agents.mission import Mission
-from agents.team.motion_message import end_stage, to_motion
 from agents.thesis.stages.certificate_judge import certificate_judge, certified_precedences
 from agents.thesis.stages.stage_follower import StageFollower
 from agents.thesis.stages.way_back import straight_back

@@ -9,8 +9,8 @@ import pytest
 from msgspec import structs
 from typer.testing import CliRunner
 
+from agents.core.plug_ins import DriverChoice
 from agents.mission import Mission
-from agents.plug_ins import DriverChoice
 from launcher.cli import app
 from launcher.commands.doctor import check_scenario
 from launcher.describe.scenario_file.keys import make_lacking_keys, with_keys

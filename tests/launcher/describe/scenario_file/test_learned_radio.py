@@ -6,8 +6,8 @@ from dataclasses import replace
 
 import pytest
 
+from agents.belief.links.known_radio import message_of
 from agents.simulated.scenery import Scenery
-from agents.team.known_radio import message_of
 from launcher.describe.scenario_file.learned_radio import save_learned
 from launcher.describe.scenario_file.radio_table import radio_model
 from launcher.describe.scenario_file.scenario import ScenarioFault

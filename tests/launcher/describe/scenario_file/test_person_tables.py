@@ -94,7 +94,7 @@ def test_a_policy_plans_for_a_crew_only_if_it_says_that_it_can(tmp_path):
     with pytest.raises(ScenarioFault, match="plans for one person"):
         prepare(file, lambda _: None)
     (tmp_path / "heir.py").write_text(
-        "from agents.policies.foresight.foresight import Foresight\nclass Heir(Foresight):\n    pass\n"
+        "from agents.leader.foresight.foresight import Foresight\nclass Heir(Foresight):\n    pass\n"
     )
     file.write_text(f'{HEAD}{ANNA}{BEN}[planning]\npolicy = "heir:Heir"\n')
     assert prepare(file, lambda _: None).casting.roadmap.abilities.crews

@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 from typer.testing import CliRunner
 
-from agents.leading.planner import team_planner
+from agents.leader.planner import team_planner
 from agents.peer.composition import Casting
 from agents.policies import roadmap
 from launcher.cli import app

@@ -8,15 +8,15 @@ import msgspec
 import pytest
 from typer.testing import CliRunner
 
+from agents.core.records import AnyRecord, Told, Track
 from agents.mission import Mission, brief
-from agents.peer.recording.recorder import NullRecorder
-from agents.records import AnyRecord, Told, Track
+from agents.reporting.recording.recorder import NullRecorder
 from launcher.cli import app
 from launcher.describe.scenario_file.drivers import checked_drivers
 from launcher.describe.scenario_file.preparation import make_mission, prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
-from launcher.review.judging.break_words import name_true_failure
 from launcher.review.judging.report import measure
+from launcher.review.judging.text.break_text import name_true_failure
 from launcher.simulate.virtual_team import simulate
 from protocol.credentials.holders import Holder
 from protocol.credentials.key_folder import KeyFolder

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from msgspec import structs
 
-from agents.plug_ins import DriverChoice
+from agents.core.plug_ins import DriverChoice
 from launcher.describe.scenario_file.drivers import check_virtual, checked_drivers
 from launcher.describe.scenario_file.robot_tables import braking
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from agents.briefing import RouterTraits
+from agents.core.briefing import RouterTraits
 from agents.mission import brief
 from launcher.describe.scenario_file.preparation import make_mission
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario

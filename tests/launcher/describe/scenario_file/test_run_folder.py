@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from msgspec import structs
 
+from agents.core.plug_ins import DriverChoice
 from agents.mission import read_mission, write_mission
-from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from tests.missions import make_mission

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from agents.leading.batteries.chargers import survey
+from agents.leader.batteries.chargers import survey
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 from planning.plane import PITCH_M

@@ -2,7 +2,7 @@
 
 import pytest
 
-from agents.sensing.sighted_set import AgentSight
+from agents.belief.locating.sighted_set import AgentSight
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from agents.mission import brief
-from agents.scene.body import SteeredBody
+from agents.robot.perception.body import SteeredBody
 from launcher.describe.scenario_file.drivers import checked_drivers
 from launcher.describe.scenario_file.go2_checks import check_go2
 from launcher.describe.scenario_file.ground import Ground

@@ -211,7 +211,7 @@ def test_a_robot_that_was_pushed_into_a_door_drives_out_of_it(tmp_path):
 @pytest.mark.long
 def test_a_jackal_whose_driver_takes_paths_steers_by_the_jambs_too(tmp_path, monkeypatch):
     """It has the door to itself, on its way to a person who stands in the next room."""
-    monkeypatch.setattr("agents.hardware.differential.DifferentialDriver.wheel_limits", None)
+    monkeypatch.setattr("agents.simulated.bodies.differential.DifferentialDriver.wheel_limits", None)
     passage = drive(prepared(tmp_path, "jackal", rooms(0.9), rooms(0.9, aside_m=0.09), scenario=ALONE))
     assert passage.passed and passage.fastest_m_s < 0.5
     assert passage.gap_m > 0.05, "on the plan's middle it would have 0.026 m"

@@ -6,19 +6,19 @@ import numpy as np
 import pytest
 from msgspec import structs
 
+from agents.core.advice_text import INTERRUPTED
+from agents.core.records import Advised, MaydaySent, Mishap, Told
 from agents.mission import RosterEntry
-from agents.peer.recording.recorder import RerunRecorder
-from agents.peer.recording.recorder_layout import lay_out_views
-from agents.peer.recording.recorder_legend import list_entries
-from agents.records import Advised, MaydaySent, Mishap, Told
-from agents.situation.advice.advice_words import INTERRUPTED
+from agents.reporting.recording.recorder import RerunRecorder
+from agents.reporting.recording.recorder_layout import lay_out_views
+from agents.reporting.recording.recorder_legend import list_entries
 from launcher.review.judging.account import record_account
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import ChainReport, EstimateReport
-from tests.agents.peer.recording.test_recorder import rows, views
+from tests.agents.reporting.recording.test_recorder import rows, views
 from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, walks
 from tests.missions import make_mission
 

@@ -12,14 +12,14 @@ import pytest
 from rerun.chunk import RrdReader
 from typer.testing import CliRunner
 
+from agents.core.records import Connectivity
 from agents.mission import Mission
-from agents.peer.recording.recorder import RerunRecorder
-from agents.records import Connectivity
+from agents.reporting.recording.recorder import RerunRecorder
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import conclude_run, file_to_view, review_run
-from launcher.review.judging.recordings import merge, read_records
-from tests.agents.peer.recording import synthetic_mission as synthetic
+from launcher.review.judging.storage.recordings import merge, read_records
+from tests.agents.reporting.recording import synthetic_mission as synthetic
 
 
 @pytest.fixture

@@ -13,11 +13,11 @@ import pytest
 from pyarrow import csv
 from typer.testing import CliRunner
 
-from agents.peer.recording.recorder import RerunRecorder
-from agents.records import Told
+from agents.core.records import Told
+from agents.reporting.recording.recorder import RerunRecorder
 from launcher.cli import app
-from launcher.review.judging.recorded_setting import SETTING, Setting
 from launcher.review.judging.referee import record_verdicts
+from launcher.review.judging.storage.recorded_setting import SETTING, Setting
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import ChainReport, EstimateReport, EstimatorReport, LikelyRoom, TrackReport
 from tests.launcher.review.judging.two_storeys import FIRST, at, house, walks

@@ -7,13 +7,13 @@ from pathlib import Path
 from msgspec import structs
 from rerun.chunk import RrdReader
 
-from agents.peer.recording.recorder import RerunRecorder
-from agents.records import AnyRecord, Hearing, TermChange, Track
+from agents.core.records import AnyRecord, Hearing, TermChange, Track
+from agents.reporting.recording.recorder import RerunRecorder
 from launcher.review.judging.radio_hops import find_hops, record_hops
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Term
-from tests.agents.peer.recording.synthetic_mission import mission
+from tests.agents.reporting.recording.synthetic_mission import mission
 
 BASE = (1.0, 1.0)
 CORNER = (9.0, 1.0)

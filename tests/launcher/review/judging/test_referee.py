@@ -8,8 +8,8 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.peer.recording.recorder import REFEREE, NullRecorder
-from agents.records import AnyRecord, Connectivity
+from agents.core.records import AnyRecord, Connectivity
+from agents.reporting.recording.recorder import REFEREE, NullRecorder
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
 from launcher.review.judging.referee import judge, record_verdicts

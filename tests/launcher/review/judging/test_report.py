@@ -11,11 +11,11 @@ import pytest
 from msgspec import structs
 from rich.console import Console
 
+from agents.core.records import AnyRecord, Decision, Lateness, LogLine, Ordered, Planned, Track
 from agents.mission import Mission
-from agents.records import AnyRecord, Decision, Lateness, LogLine, Ordered, Planned, Track
-from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.report import CertifiedShares, Metrics, measure
-from launcher.review.judging.report_table import render
+from launcher.review.judging.text.figure_text import tell_figures
+from launcher.review.judging.text.report_table import render
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from protocol.messages import Authority, DeploymentOrder, MemberWay, OrderedMotion, Placement, Point, Warrant

@@ -5,9 +5,9 @@ import re
 import msgspec
 import pytest
 
-from launcher.review.judging.figures_in_words import tell_figures
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.text.figure_text import tell_figures
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.launcher.review.judging.test_report import judge, tracks
 from tests.launcher.review.judging.two_storeys import FIRST, FLIGHT, GROUND, at, estimate, house, upwards, walks

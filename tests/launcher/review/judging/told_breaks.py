@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from launcher.review.judging.break_words import word_break
-from launcher.review.judging.chain_breaks import ChainBreak
-from launcher.review.judging.contact_breaks import Break
+from launcher.review.judging.breaks.chain_breaks import ChainBreak
+from launcher.review.judging.figures.contact_breaks import Break
+from launcher.review.judging.text.break_text import word_break
 
 
 def told(one) -> str:

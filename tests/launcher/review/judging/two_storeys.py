@@ -4,7 +4,7 @@ from functools import cache
 
 import numpy as np
 
-from agents.records import Estimate, Track
+from agents.core.records import Estimate, Track
 from planning.environment import Environment
 from planning.environment.named_rooms import Room
 from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnLift, DrawnStairs, DrawnStorey

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from agents.records import Told
+from agents.core.records import Told
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.run_page import RunPage

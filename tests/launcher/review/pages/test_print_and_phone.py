@@ -10,7 +10,7 @@ from msgspec import structs
 from playwright.sync_api import Page
 from typer.testing import CliRunner
 
-from agents.records import Mishap
+from agents.core.records import Mishap
 from launcher.cli import app
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure

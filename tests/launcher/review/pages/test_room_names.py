@@ -9,8 +9,8 @@ import pytest
 from launcher.plan.picture import draw_map
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import tell_verdict
-from launcher.review.judging.verdict_layout import INDENT, lay_out
+from launcher.review.judging.text.verdict import tell_verdict
+from launcher.review.judging.text.verdict_layout import INDENT, lay_out
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.run.live.observer import PeerStatus, Status

@@ -9,8 +9,8 @@ import pytest
 from msgspec import structs
 from typer.testing import CliRunner
 
+from agents.core.records import LogLine, Mishap, Told
 from agents.mission import Mission
-from agents.records import LogLine, Mishap, Told
 from launcher.cli import app
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure
@@ -18,8 +18,8 @@ from launcher.review.pages.break_cards import MOST_PICTURED
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.agents.conftest import make_mission
+from tests.launcher.review.judging.locating.test_report_estimate import an_estimate
 from tests.launcher.review.judging.test_report import CORNER, Records, decide, shown, tracks
-from tests.launcher.review.judging.test_report_estimate import an_estimate
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.launcher.review.trace.test_leader_terms import killed_leader
 from tests.stepped_estimates import KITLESS, LOST

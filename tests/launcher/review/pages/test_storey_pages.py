@@ -5,7 +5,7 @@ import re
 import pytest
 from msgspec import structs
 
-from agents.records import Told
+from agents.core.records import Told
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.corrected_map import save_corrected_map

@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterator
 
 import numpy as np
 
+from agents.belief.locating.step_reporter import StepReporter
+from agents.core.records import Measured, Stepped, Track
+from agents.core.role import Woken
 from agents.mission import Mission
-from agents.records import Measured, Stepped, Track
-from agents.role import Woken
-from agents.sensing.step_reporter import StepReporter
 from agents.simulated.person.phone import SimulatedPhone
 from agents.simulated.signal_strengths import NOISE_DB
 from launcher.review.trace.mission_trace import MissionTrace

@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from agents.records import Estimate, Track
+from agents.core.records import Estimate, Track
 from launcher.commands.review import _save_learned
 from launcher.describe.scenario_file.learned_radio import read_learned
 from launcher.describe.scenario_file.preparation import make_mission, prepare

@@ -4,10 +4,10 @@ from random import Random
 
 import pytest
 
-from agents.records import Charge, Track
-from launcher.review.judging.figures_in_words import tell_figures
+from agents.core.records import Charge, Track
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.text.figure_text import tell_figures
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.trace.deadlocks import describe_deadlock, find_deadlocks
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment

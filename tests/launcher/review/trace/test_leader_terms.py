@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agents.records import AnyRecord, LogLine, Mishap, Ordered, TermChange
+from agents.core.records import AnyRecord, LogLine, Mishap, Ordered, TermChange
 from launcher.review.trace.leader_terms import find_leader_terms
 from protocol.messages import MemberWay, OrderedMotion, Term
 

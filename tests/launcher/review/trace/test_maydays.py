@@ -9,12 +9,12 @@ import numpy as np
 import pytest
 from msgspec import structs
 
+from agents.core.records import Carried, MaydaySent, Told
 from agents.mission import Remark, Scripted
-from agents.records import Carried, MaydaySent, Told
-from agents.situation.whereabouts import PersonDisc, describe_disc
+from agents.reporting.whereabouts import PersonDisc, describe_disc
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.maydays import describe_mayday, list_maydays
 from launcher.review.trace.mission_trace import MissionTrace

@@ -9,7 +9,7 @@ from typing import TypeVar
 import pytest
 from msgspec import structs
 
-from agents.records import Advance, AnyRecord, LogLine, Taken, TermChange, TopologyChange, TreeAnswer
+from agents.core.records import Advance, AnyRecord, LogLine, Taken, TermChange, TopologyChange, TreeAnswer
 from launcher.describe.scenario_file.fault_timetable import LEADER, Kill, Timetable
 from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import find_leader_terms

@@ -11,8 +11,8 @@ from pathlib import Path
 import msgspec
 import pytest
 
+from agents.core.plug_ins import DriverChoice, PolicyChoice
 from agents.hardware.loading import load
-from agents.plug_ins import DriverChoice, PolicyChoice
 from agents.policies.loading import check_policy
 from launcher.describe.scenario_file.network_table import Network
 from launcher.describe.scenario_file.scenario import ScenarioFault

@@ -210,7 +210,7 @@ def test_prepared_hosts_with_empty_caches_join_without_compiling(tmp_path: Path)
 ROUTER_IMPORTS = """
 import sys
 import launcher.cli, launcher.run.live.join, launcher.watch.device.beside
-from agents.runtime import import_all
+from agents.peer.runtime import import_all
 
 import_all(routers_only=True)
 print(*{"numba", "scipy", "networkx"} & sys.modules.keys())

@@ -22,8 +22,8 @@ assert not find_spec("scipy")
 import launcher.cli, launcher.run.live.join, launcher.watch.device.beside, launcher.watch.device.phone_door
 import launcher.run.hosts.kit.listening, launcher.run.hosts.kit.processor, pyroute2.iwutil, serial
 from agents.peer.sensor_loading import BUILT_IN, load_sensor
-from agents.plug_ins import SensorChoice
-from agents.runtime import import_all
+from agents.core.plug_ins import SensorChoice
+from agents.peer.runtime import import_all
 
 import_all(routers_only=True)
 for sensor in BUILT_IN:

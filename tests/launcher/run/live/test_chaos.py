@@ -10,10 +10,10 @@ from typing import cast
 import pytest
 from typer.testing import CliRunner
 
+from agents.core.records import Mishap
 from agents.mission import Mission
 from agents.peer.composition import Casting
-from agents.records import Mishap
-from agents.simulated.body_places import BodyPlaces
+from agents.simulated.bodies.body_places import BodyPlaces
 from launcher.cli import app
 from launcher.describe.scenario_file.fault_timetable import (
     Cut,

@@ -9,8 +9,8 @@ import pytest
 from msgspec import structs
 from rich.console import Console
 
-from agents.situation.likely_disc import LikelyDisc
-from agents.situation.whereabouts import PersonDisc
+from agents.reporting.likely_disc import LikelyDisc
+from agents.reporting.whereabouts import PersonDisc
 from launcher.describe.scenario_file.preparation import make_mission as mission_of
 from launcher.describe.starter.first_scenario import open_scenario
 from launcher.run.live.chaos_control import KEYS

@@ -9,9 +9,9 @@ from msgspec import structs
 from rich.console import Console
 from rich.table import Table
 
+from agents.core.advice_text import INTERRUPTED
 from agents.mission import Mission
-from agents.situation.advice.advice_words import INTERRUPTED
-from agents.situation.alarm_book import AlarmBook, Concern
+from agents.reporting.alarms import AlarmBook, Concern
 from launcher.run.live.observer import REPORT_LASTS_S, SILENT_AFTER_S, UNLINKED_S, TeamView
 from launcher.run.live.status import shown
 from launcher.terminal import print_table

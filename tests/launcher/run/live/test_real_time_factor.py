@@ -3,7 +3,7 @@
 import pytest
 from msgspec import structs
 
-from agents.plug_ins import DriverChoice, SensorChoice
+from agents.core.plug_ins import DriverChoice, SensorChoice
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.run.hosts.kit.processor_findings import judge_processor

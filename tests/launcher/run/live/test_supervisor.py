@@ -13,8 +13,8 @@ import pytest
 
 from agents.mission import Mission
 from agents.peer.composition import Casting
+from agents.peer.runtime import WOULD_JOIN_WRONGLY
 from agents.peer.voter_file import VoterFile
-from agents.runtime import WOULD_JOIN_WRONGLY
 from launcher.run.live import fork_server
 from launcher.run.live import supervisor as supervision
 from launcher.run.live.fork_server import ForkServer, ServerGone

@@ -11,7 +11,7 @@ from msgspec import structs
 from scipy import stats
 
 from launcher.commands.evaluate import _plan, _print_comparison
-from launcher.review.judging.report_locating import LocatingFigures
+from launcher.review.judging.locating.report_locating import LocatingFigures
 from launcher.simulate.evaluation.comparison import list_comparisons, write_difference, write_mean
 from launcher.simulate.evaluation.figures import CONTACT
 from launcher.simulate.evaluation.floors import read_floor, read_floors

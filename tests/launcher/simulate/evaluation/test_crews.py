@@ -10,7 +10,7 @@ from msgspec import structs
 
 from agents.mission import Accompanying, Touring
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.breaks.chain_breaks import ChainBreak
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.floors import read_floor
 from launcher.simulate.evaluation.hidden_agent import hide_agent

@@ -15,7 +15,7 @@ from typer.testing import CliRunner, Result
 
 from launcher.cli import app
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.recordings import read_records
+from launcher.review.judging.storage.recordings import read_records
 from launcher.simulate.evaluation.floors import read_floor, read_floors
 from launcher.simulate.evaluation.missions import Cell
 from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile

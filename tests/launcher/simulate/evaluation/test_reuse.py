@@ -10,7 +10,7 @@ import pytest
 from msgspec import structs, to_builtins
 from typer.testing import CliRunner
 
-from agents.optional_planners import OPTIONAL_PLANNERS
+from agents.core.optional_planners import OPTIONAL_PLANNERS
 from launcher.cli import app
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.axes import read_size, read_walk

@@ -15,7 +15,7 @@ from msgspec import structs
 from scipy import stats
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.chain_breaks import ChainBreak
+from launcher.review.judging.breaks.chain_breaks import ChainBreak
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import RADIUS, draw_moment
 from launcher.simulate.evaluation.axes import read_size, read_walk

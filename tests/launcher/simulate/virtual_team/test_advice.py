@@ -10,7 +10,7 @@ import pytest
 from agents.mission import Remark, Replay, Scripted
 from launcher.describe.scenario_file.fault_timetable import timetable_of
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel

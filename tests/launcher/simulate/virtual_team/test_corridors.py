@@ -8,8 +8,8 @@ import pytest
 import shapely
 from PIL import Image
 
+from agents.core.advice_text import STEP_BACK
 from agents.policies import Posts
-from agents.situation.advice.advice_words import STEP_BACK
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.review.trace.hold_ups import longest_hold_up_s

@@ -8,8 +8,8 @@ import pytest
 import shapely
 from msgspec import structs
 
+from agents.core.advice_text import GIVEN_UP, NEEDED_ELSEWHERE
 from agents.mission import Accompanying, OnDemand, PersonTraits, Remark, RosterEntry, Scripted
-from agents.situation.advice.advice_words import GIVEN_UP, NEEDED_ELSEWHERE
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import pytest
 
-from agents.situation.advice.advice_words import LEAVE_ALONE
+from agents.core.advice_text import LEAVE_ALONE
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure

@@ -7,8 +7,8 @@ from itertools import pairwise
 import numpy as np
 import pytest
 
+from agents.core.records import AnyRecord, Decision
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, Decision
 from agents.simulated import ground_truth
 from launcher.simulate.virtual_team import SimulatedTeam
 from planning.arrays import Floats

@@ -7,9 +7,9 @@ from collections import Counter
 import numpy as np
 import pytest
 
+from agents.core.records import AnyRecord, Hearing, Mishap, Track
 from agents.mission import Mission, Remark
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, Hearing, Mishap, Track
 from launcher.describe.scenario_file.fault_timetable import DeadRadio, Kill, Timetable
 from launcher.review.judging.report import add_routers, measure, sample
 from launcher.review.judging.true_links import TrueLinks

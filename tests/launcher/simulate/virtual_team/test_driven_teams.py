@@ -8,8 +8,8 @@ import numpy as np
 import pytest
 from msgspec import structs
 
+from agents.core.plug_ins import DriverChoice
 from agents.peer.composition import Casting
-from agents.plug_ins import DriverChoice
 from launcher.describe.scenario_file.preparation import Preparation, prepare
 from launcher.review.judging.referee import judge
 from launcher.review.judging.report import measure

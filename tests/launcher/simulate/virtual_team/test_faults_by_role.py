@@ -12,7 +12,7 @@ from launcher.describe.scenario_file.fault_timetable import Fault, Kill, Stuck, 
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.floors import read_floor

@@ -9,8 +9,8 @@ from typing import TypeVar
 import pytest
 from msgspec import structs
 
+from agents.core.records import AnyRecord, Decision, LogLine, Ordered, TermChange, Track
 from agents.mission import Mission, RosterEntry, Scripted
-from agents.records import AnyRecord, Decision, LogLine, Ordered, TermChange, Track
 from launcher.describe.scenario_file.fault_timetable import Cut, Disk, Fault, Kill, Partition, Pause, Timetable
 from launcher.simulate.virtual_team import SimulatedTeam
 from protocol.election import LEASE_S

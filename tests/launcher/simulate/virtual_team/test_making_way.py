@@ -7,9 +7,9 @@ from types import SimpleNamespace
 
 import pytest
 
+from agents.core.manners import Manners
+from agents.core.records import Hindered
 from agents.mission import Scripted
-from agents.records import Hindered
-from agents.simulated.person.manners import Manners
 from launcher.review.judging.report import measure
 from launcher.review.trace.hold_ups import find_hold_ups, longest_hold_up_s
 from launcher.simulate.virtual_team import simulate

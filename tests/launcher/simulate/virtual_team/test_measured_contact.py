@@ -9,10 +9,10 @@ import numpy as np
 import pytest
 import shapely
 
+from agents.core.plug_ins import DriverChoice
 from agents.driver import ClockedDriver, Pose, Ranged
 from agents.mission import RangingModel, Replay
 from agents.peer.composition import Casting
-from agents.plug_ins import DriverChoice
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel

@@ -5,7 +5,7 @@ import math
 import numpy as np
 import pytest
 
-from agents.sensing.lying_watch import LyingWatch
+from agents.belief.locating.lying_detector import LyingWatch
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team.simulation import simulate

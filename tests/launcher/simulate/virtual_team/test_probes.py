@@ -7,13 +7,13 @@ from itertools import permutations
 import pytest
 from msgspec import structs
 
+from agents.belief.links.probes import Probes
+from agents.core.records import Told
+from agents.core.role import Heard, Woken
 from agents.mission import brief
 from agents.peer.composition import Casting
-from agents.records import Told
-from agents.role import Heard, Woken
-from agents.team.probes import Probes
 from launcher.review.judging.report import measure
-from launcher.review.judging.verdict import tell_verdict
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.simulate.virtual_team.shared_channel import SharedChannel, airtime_s, rate_mbit_s
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from planning.environment import Environment

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agents.records import Hearing
-from agents.sensing.shared_estimate import SharedEstimate
+from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.core.records import Hearing
 from launcher.describe.scenario_file.fault_timetable import Cut, Kill, Partition
 from planning.radio.radio_model import RadioModel
 from protocol.election import LEASE_S

@@ -8,10 +8,10 @@ import pytest
 import shapely
 from msgspec import structs
 
+from agents.belief.links.carried_routers import CarriedRouters, PutDown
+from agents.core.records import AnyRecord, Told
 from agents.mission import Mission, OnDemand, Remark, RosterEntry, Scripted
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, Told
-from agents.team.carried_routers import CarriedRouters, PutDown
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.review.judging.account import follow_team
 from launcher.review.judging.report import measure

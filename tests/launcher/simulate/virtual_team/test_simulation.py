@@ -10,10 +10,10 @@ import pytest
 from msgspec import structs
 
 import maps
-from agents.hardware.wheel_limits import OFF_M, braking_m, braking_s
-from agents.leading.planner.gap_stops import AT_POST_M
+from agents.core.records import AnyRecord, Connectivity
+from agents.core.wheel_limits import OFF_M, braking_m, braking_s
+from agents.leader.planner.gap_stops import AT_POST_M
 from agents.mission import Behaviour, Mission, Scripted, Wandering
-from agents.records import AnyRecord, Connectivity
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace

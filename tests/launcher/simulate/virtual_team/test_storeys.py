@@ -4,8 +4,8 @@ import numpy as np
 import pytest
 
 from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.measured_missions import counted_shares
 from launcher.review.judging.report import measure
+from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.virtual_team import simulate
 from tests.campaigns.stairs import play, write_tour
 from tests.further import further_but

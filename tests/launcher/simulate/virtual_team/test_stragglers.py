@@ -5,7 +5,7 @@ from __future__ import annotations
 import numpy as np
 import pytest
 
-from agents.records import LogLine, Ordered
+from agents.core.records import LogLine, Ordered
 from launcher.describe.scenario_file.fault_timetable import Fault, Slow, Stuck
 from tests.further import further
 from tests.launcher.simulate.virtual_team.test_team_motion import Stage

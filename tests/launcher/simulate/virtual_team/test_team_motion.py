@@ -14,9 +14,9 @@ import shapely
 from msgspec import structs
 
 import maps
+from agents.core.records import AnyRecord, LogLine, Ordered, TermChange
 from agents.mission import Mission, Wandering
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, LogLine, Ordered, TermChange
 from launcher.describe.scenario_file.fault_timetable import Fault, Kill, Partition, Timetable
 from launcher.review.judging.report import Metrics, measure
 from launcher.review.trace.mission_trace import MissionTrace

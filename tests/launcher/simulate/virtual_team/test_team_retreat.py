@@ -10,12 +10,12 @@ import math
 import numpy as np
 import pytest
 
-from agents.records import LogLine
+from agents.core.records import LogLine
 from agents.thesis.stages.robot import SILENCE_S, Robot
 from launcher.describe.scenario_file.fault_timetable import Fault, Kill, Pause, Timetable
-from launcher.simulate.rules.invariants import Invariants
 from planning.environment.connectivity import connected
 from protocol.messages import State
+from tests.faults.invariants.invariants import Invariants
 from tests.launcher.simulate.virtual_team.test_team_motion import Stage, office
 
 FEWER = (Kill(at_s=4.0, who="robot3"), Kill(at_s=4.0, who="robot4"))

@@ -10,9 +10,9 @@ import numpy as np
 import pytest
 
 import maps
+from agents.core.records import AnyRecord, LogLine
 from agents.mission import Mission, Wandering
 from agents.peer.composition import Casting
-from agents.records import AnyRecord, LogLine
 from agents.thesis.stages.robot import Robot
 from launcher.describe.scenario_file.fault_timetable import Kill, Stuck, Timetable
 from launcher.simulate.virtual_team import SimulatedTeam

@@ -5,11 +5,11 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
+from agents.core.records import TopologyChange
 from agents.mission import Scripted
-from agents.records import TopologyChange
 from launcher.describe.scenario_file.fault_timetable import LEADER, Kill, Timetable
+from launcher.review.judging.figures.report_trees import describe_trees, settled_proposals
 from launcher.review.judging.report import measure
-from launcher.review.judging.report_trees import describe_trees, settled_proposals
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import TreeMethod

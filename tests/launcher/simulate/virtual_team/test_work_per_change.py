@@ -5,13 +5,13 @@ from itertools import pairwise
 
 import pytest
 
-from agents.leading.plan_timer import STANDING_S
-from agents.mind import Mind
+from agents.belief.team.self_report import CALM_S
+from agents.core.composite_role import Mind
+from agents.core.records import Planned
+from agents.core.role import Heard
+from agents.leader.plan_timer import STANDING_S
 from agents.mission import OnDemand
 from agents.peer.composition import Casting
-from agents.records import Planned
-from agents.role import Heard
-from agents.team.self_report import CALM_S
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel

@@ -5,8 +5,8 @@ import math
 import numpy as np
 import pytest
 
-from agents.policies.foresight import spread_term
-from agents.sensing.tag_side import TagSide
+from agents.belief.locating.tag_side import TagSide
+from agents.leader.foresight import spread_term
 from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure

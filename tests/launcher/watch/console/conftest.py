@@ -4,9 +4,9 @@ from dataclasses import dataclass, field
 
 import pytest
 
+from agents.core.records import AnyRecord
 from agents.mission import Mission, Remark, Scripted
 from agents.peer.composition import Casting
-from agents.records import AnyRecord
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from launcher.watch.console.feed import KINDS, Feed

@@ -5,12 +5,12 @@ import threading
 import pytest
 from msgspec import structs
 
-from agents.team.known_radio import message_of
+from agents.belief.links.known_radio import message_of
 from launcher.watch.console.expected_reach import ExpectedReach, Means, find_beyond, find_means
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Alarm, AlarmReport, ChainReport, Envelope, Instruction
-from tests.agents.situation.test_situation_reports import AROUND, BASE, TURNS
+from tests.agents.reporting.test_situation_reports import AROUND, BASE, TURNS
 from tests.missions import make_mission
 
 MISSION = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0)])

@@ -8,9 +8,9 @@ from pathlib import Path
 
 from rerun.chunk import RrdReader
 
-from agents.peer.recording.recorder import RerunRecorder
-from agents.peer.recording.recorder_file import Served
-from agents.records import AnyRecord, Connectivity, Decision, LogLine, Ordered, Track
+from agents.core.records import AnyRecord, Connectivity, Decision, LogLine, Ordered, Track
+from agents.reporting.recording.recorder import RerunRecorder
+from agents.reporting.recording.recorder_file import Served
 from launcher.watch.console.live_records import LiveRecords
 from protocol.buses.zenoh_bus import free_endpoints
 from tests.launcher.watch.console.conftest import Overheard

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from launcher.run.live.fault_order import FaultOrder, faults_of
-from tests.agents.orders.split_team import ROBOTS, SplitTeam
+from tests.agents.peer.orders.split_team import ROBOTS, SplitTeam
 
 README = Path(__file__).parents[4] / "README.md"
 

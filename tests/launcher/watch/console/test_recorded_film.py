@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from agents.peer.recording.recorder import RerunRecorder
+from agents.reporting.recording.recorder import RerunRecorder
 from launcher.cli import app
 from launcher.watch.console import showing
 from launcher.watch.console.frames import (

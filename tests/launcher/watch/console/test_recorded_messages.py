@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agents.records import Told
+from agents.core.records import Told
 from launcher.watch.console.recorded_messages import make_reel
 from protocol.messages import Advice, ChainReport, DeploymentOrder, Envelope, Intent, State
 from tests.launcher.watch.console.conftest import Overheard

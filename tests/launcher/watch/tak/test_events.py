@@ -9,7 +9,7 @@ import numpy as np
 import pytest
 
 from agents.mission import GeographicAnchor
-from agents.situation.person_place import place_at
+from agents.reporting.person_place import place_at
 from launcher.run.live.observer import Contact, PeerStatus, PersonDisc, Status
 from launcher.watch.tak.events import describe_status, to_degrees
 from tests.missions import make_mission

@@ -7,8 +7,8 @@ from xml.etree.ElementTree import fromstring
 from msgspec import structs
 
 from agents.mission import GeographicAnchor
-from agents.situation.person_place import PersonPlace, place_at
-from agents.situation.whereabouts import PersonDisc
+from agents.reporting.person_place import PersonPlace, place_at
+from agents.reporting.whereabouts import PersonDisc
 from launcher.watch.console.frames import TextLine
 from launcher.watch.tak.talk_events import CANCELS, TalkEvents
 from tests.launcher.crew_messages import CREW

@@ -9,7 +9,7 @@ from msgspec import structs
 from playwright.sync_api import Page, expect
 
 from agents.mission import Mission
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.watch.console.call_places import CallPlaces
 from launcher.watch.console.frames import (
     AnswerFrame,

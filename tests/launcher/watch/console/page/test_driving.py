@@ -8,11 +8,11 @@ import msgspec
 import pytest
 from playwright.sync_api import Page, expect
 
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.watch.console.frames import ConsoleFrame, MapFrame, MessagesFrame, MissionFrame, describe_mission
 from planning.environment.named_rooms import Room
 from protocol.messages import DrivingReport, Envelope, GroundReport, State
-from tests.launcher.review.judging.test_robot_waits import WORDS
+from tests.launcher.review.judging.figures.test_robot_waits import WORDS
 from tests.launcher.watch.console.page.conftest import serving
 from tests.launcher.watch.console.page.test_page import HALL, MISSION, Broken, picture_at_rest
 

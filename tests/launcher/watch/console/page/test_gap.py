@@ -9,12 +9,12 @@ import msgspec
 import pytest
 from playwright.sync_api import Page, expect
 
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.feed import Feed
 from launcher.watch.console.frames import ConsoleFrame, MapFrame, MessagesFrame, MissionFrame, describe_mission
 from protocol.buses.bus import BusEvent
-from tests.agents.situation.test_gap_watch import WORDS
+from tests.agents.reporting.test_gap_monitor import WORDS
 from tests.launcher.watch.console.page.conftest import serving
 from tests.launcher.watch.console.page.test_page import Broken
 from tests.split_team import DIES_S, MISSION, WINDING, split_mission

@@ -8,7 +8,7 @@ import pytest
 from msgspec import structs
 from playwright.sync_api import Page, expect
 
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.watch.console.frames import CapacityFrame, ConsoleFrame, MapFrame, TextLine, TextsFrame, TextState
 from protocol.messages import Alarm, AlarmReport, ChainReport, Envelope, EstimateReport
 from protocol.messages.gaps import Gap

@@ -10,8 +10,8 @@ import pytest
 from msgspec import structs
 from playwright.sync_api import Page, expect
 
-from agents.records import AnyRecord, Told, Track
-from agents.situation.map_report import describe_map
+from agents.core.records import AnyRecord, Told, Track
+from agents.reporting.map_report import describe_map
 from launcher.watch.console.expected_reach import ExpectedReach
 from launcher.watch.console.frames import Ask, ConsoleFrame, Play, RevisionFrame, describe_mission
 from launcher.watch.console.original_plan import plan_frames
@@ -20,7 +20,7 @@ from launcher.watch.console.recorded_messages import make_reel
 from launcher.watch.console.source import Reply
 from planning.environment import Environment
 from protocol.messages import MapCorrections
-from tests.agents.situation.test_situation_reports import BASE, TURNS
+from tests.agents.reporting.test_situation_reports import BASE, TURNS
 from tests.corrected_maps import CART, CHANGED, NO_PLAN, PLAN, box
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
 from tests.launcher.watch.console.page.test_page import MISSION, Killable

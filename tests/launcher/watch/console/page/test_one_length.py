@@ -9,15 +9,15 @@ import msgspec
 import pytest
 from playwright.sync_api import Page
 
-from agents.records import Told
-from launcher.review.judging.mission_events import list_told_breaks
-from launcher.review.judging.verdict import tell_verdict
+from agents.core.records import Told
+from launcher.review.judging.text.mission_events import list_told_breaks
+from launcher.review.judging.text.verdict import tell_verdict
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.frames import MessagesFrame, PeersFrame
 from launcher.watch.console.recorded_messages import make_reel
 from protocol.messages import Alarm, AlarmReport
-from tests.launcher.review.judging.test_measured_contact import review
-from tests.launcher.review.judging.test_one_break import MISSION, a_killed_base
+from tests.launcher.review.judging.breaks.test_measured_contact import review
+from tests.launcher.review.judging.breaks.test_one_break import MISSION, a_killed_base
 from tests.launcher.watch.console.page.test_one_moment import greeting, read
 
 pytestmark = pytest.mark.long

@@ -15,7 +15,7 @@ from playwright.sync_api import Page
 
 from agents.mission import Mission, PersonTraits, Remark, Scripted
 from agents.peer.composition import Casting
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.describe.scenario_file.fault_timetable import Kill, Partition, Timetable
 from launcher.run.live.observer import HEARD_KINDS, TeamView
 from launcher.simulate.virtual_team.simulation import SimulatedTeam

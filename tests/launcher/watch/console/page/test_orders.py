@@ -13,7 +13,7 @@ from launcher.watch.console.frames import AnswerFrame, MessagesFrame, Play
 from launcher.watch.console.player import Player
 from launcher.watch.console.simulated_film import SimulatedFilm
 from protocol.messages import Instruction, OrderInForce, OrderReply
-from tests.agents.orders.split_team import CORNER, ROBOTS, SplitTeam
+from tests.agents.peer.orders.split_team import CORNER, ROBOTS, SplitTeam
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
 from tests.launcher.watch.console.page.test_messages import open_page, tell
 from tests.launcher.watch.console.page.test_page import Broken

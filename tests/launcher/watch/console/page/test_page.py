@@ -10,7 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from agents.peer.composition import Casting
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from launcher.watch.console.frames import (
     AnswerFrame,

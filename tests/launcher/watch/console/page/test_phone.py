@@ -15,9 +15,9 @@ from msgspec import structs
 from playwright.sync_api import Browser, Page, expect
 from typer.testing import CliRunner
 
-from agents.situation.advice.leaving_taps import LEAVING, STAYING
-from agents.situation.advice.router_taps import confirmation_of
-from agents.situation.map_report import describe_building
+from agents.leader.advice.leaving_taps import LEAVING, STAYING
+from agents.leader.advice.router_taps import confirmation_of
+from agents.reporting.map_report import describe_building
 from launcher.cli import app
 from launcher.watch.console.frames import BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, TextLine, TextsFrame
 from launcher.watch.console.server import PAGE

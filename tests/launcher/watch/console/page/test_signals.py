@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
+from agents.core.records import AnyRecord, Measured, Told
 from agents.mission import Mission
-from agents.records import AnyRecord, Measured, Told
-from agents.situation.map_report import describe_map
+from agents.reporting.map_report import describe_map
 from launcher.watch.console.frames import CapacityFrame, ConsoleFrame, Play, SignalFrame
 from launcher.watch.console.player import Player
 from launcher.watch.console.recorded_film import RecordedFilm

@@ -12,7 +12,7 @@ import pytest
 from msgspec import structs
 from playwright.sync_api import Page, expect
 
-from agents.tracking.late_steps import LateSteps
+from agents.belief.tracking.late_steps import LateSteps
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
 from launcher.watch.console.frames import MessagesFrame
@@ -32,7 +32,7 @@ from protocol.messages import (
     TrackReport,
 )
 from protocol.messages.examples import EXAMPLES
-from tests.agents.tracking.stepped_walk import force_loss
+from tests.agents.belief.tracking.stepped_walk import force_loss
 from tests.launcher.watch.console.page.conftest import serving
 from tests.launcher.watch.console.page.test_crew import Repeating
 from tests.test_steps import ROUTERS_ALONE, UPSTAIRS

@@ -1,4 +1,0 @@
-"""Writes a mission's recording, and draws its contents for the rerun viewer.
-
-Start with :mod:`agents.peer.recording.recorder`.
-"""

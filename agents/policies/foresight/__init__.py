@@ -1,5 +1,0 @@
-"""The default policy. It moves each robot so that the team is ready wherever the person goes in the next seconds.
-
-Start with :mod:`agents.policies.foresight.foresight`. Its costs are listed in
-:mod:`agents.policies.foresight.cost_terms`.
-"""

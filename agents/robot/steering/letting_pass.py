@@ -1,0 +1,124 @@
+"""Lets a robot that rests at its goal make way for a teammate that cannot get round it.
+
+The robot drives to a bay (:mod:`agents.robot.steering.bays`), and returns when the teammate has left the narrow place.
+If the teammate's goal lies in a narrow place too, the teammate would bar the way back from any bay beyond that goal.
+The robot then takes a nearer bay, such as the side of the corridor. Without one it stays, and the leader may swap their
+goals (:mod:`agents.leader.planner.unblocking`). Positions are metres in the map frame.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import Final
+
+import numpy as np
+
+from agents.robot.perception.body import SteeredBody
+from agents.robot.steering.bays import APART_M, SEARCHES_M, Bays, choose_bay, list_places
+from agents.robot.steering.snapshot import Snapshot, Teammate, Yielding
+from planning.arrays import Floats
+from planning.paths.polyline import distances, length, walk
+from planning.steering.narrows import Narrows
+from protocol.messages import Point
+
+AT_GOAL_M: Final = 0.7
+"""A robot rests at its goal within this distance, which allows for a goal that has moved onto a lane."""
+
+WAITS_M: Final = 2.5
+"""A robot makes way for a teammate within this distance."""
+
+PASSING_GAP_M: Final = 0.15
+"""A teammate needs this much room beyond the two reserved areas. With less, the two would wait for each other."""
+
+SAMPLE_M: Final = 0.2
+"""Spacing of the places that are tested along a path."""
+
+BAY_S: Final = 1.0
+"""Time after which a robot chooses its bay again."""
+
+PATIENCE_S: Final = 10.0
+"""A robot returns to its goal if the teammate has not moved for this long."""
+
+RETRY_S: Final = 30.0
+"""Time after which the robot makes way for such a teammate once more."""
+
+
+class LettingPass:
+    """Remembers the teammate for which one robot has left its goal."""
+
+    def __init__(self) -> None:
+        self._mate: str | None = None
+        self._bay: Point | None = None
+        self._chosen_s = -math.inf
+        self._stands: dict[str, tuple[Floats, float]] = {}
+        """Where each teammate that wants to pass stands, and since when."""
+
+    def update(self, snapshot: Snapshot, body: SteeredBody) -> Yielding | None:
+        """Where the robot waits for a teammate in this control period; None if it keeps its goal."""
+        rests = math.dist(snapshot.position, snapshot.task.goal) < AT_GOAL_M
+        for mate in () if snapshot.task.escorts else snapshot.teammates:
+            is_near = math.dist(mate.intention[0], snapshot.position) < WAITS_M
+            is_due = mate.name == self._mate or (self._mate is None and rests and is_near)
+            if is_due and (path := _find_barred_path(mate, snapshot, body)) is not None:
+                if self._has_stalled(mate, snapshot.time_s):
+                    continue
+                if mate.name != self._mate or snapshot.time_s >= self._chosen_s + BAY_S:
+                    self._bay = _choose_bay(mate, path, snapshot, body)
+                    self._chosen_s = snapshot.time_s
+                self._mate = mate.name
+                return None if self._bay is None else Yielding(None, self._bay)
+
+        self._mate = None
+        return None
+
+    def _has_stalled(self, mate: Teammate, now_s: float) -> bool:
+        """Whether a teammate has not used the room that the robot has made for it."""
+        place, since_s = self._stands.setdefault(mate.name, (mate.intention[0], now_s))
+        if math.dist(place, mate.intention[0]) > SAMPLE_M or now_s > since_s + RETRY_S:
+            self._stands[mate.name] = mate.intention[0], now_s
+            return False
+        return now_s > since_s + PATIENCE_S
+
+
+def _find_narrows(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> Narrows:
+    """The places at which the robot leaves a teammate too little room to pass at ease."""
+    return replace(snapshot.narrows, radius_m=body.ground_m + PASSING_GAP_M, person_m=float(mate.ground_m))
+
+
+def _find_barred_path(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> Floats | None:
+    """A teammate's path (m, 2) to its goal, if the robot bars it here or on its own way back; else None."""
+    if mate.task is None or mate.task.escorts:
+        return None
+    narrows = _find_narrows(mate, snapshot, body)
+    path = snapshot.floor.find_path(mate.intention[0], mate.task.goal)
+    if length(path) < AT_GOAL_M:
+        return None
+
+    back = snapshot.floor.find_path(snapshot.position, snapshot.task.goal)
+    places = np.vstack([snapshot.position, walk(back, np.arange(AT_GOAL_M, length(back), SAMPLE_M))])
+    is_on_path = distances(path, places) < min(body.ground_m + mate.ground_m, math.dist(path[0], snapshot.position))
+    return path if narrows.bars(places[is_on_path]).any() else None
+
+
+def _choose_bay(mate: Teammate, path: Floats, snapshot: Snapshot, body: SteeredBody) -> Point | None:
+    """The best bay beside a teammate's path (m, 2) that the robot reaches without passing it; None if there is none."""
+    routes = snapshot.floor.routes
+    here = routes.nearest(snapshot.position)
+    away_m = routes.length(path[0], here)
+    narrows = _find_narrows(mate, snapshot, body)
+    goal = routes.nearest(snapshot.task.goal)
+    parks_in_narrows = narrows.bars(path[-1])[0]
+
+    for within_m in SEARCHES_M[:1] if parks_in_narrows else SEARCHES_M:
+        places = np.vstack([here, list_places(routes, here, within_m)])
+        if parks_in_narrows:  # few bays are left, so they need no spare room
+            is_before = routes.lengths(goal, places) < routes.length(goal, path[-1]) - body.ground_m - mate.ground_m
+            places = places[is_before & ~narrows.bars(places)]
+        else:
+            places = places[~narrows.bars(places, PASSING_GAP_M)]
+        is_beyond = routes.lengths(path[0], places) > routes.lengths(here, places) + min(away_m, AT_GOAL_M) - SAMPLE_M
+        if len(places := places[is_beyond]):
+            lacks_m = np.maximum(body.ground_m + mate.ground_m + APART_M - distances(path, places), 0.0)
+            return choose_bay(routes, Bays(places, lacks_m), snapshot.position, body.ground_m, snapshot.teammates)
+    return None

@@ -1,0 +1,151 @@
+"""Remembers which persons want to get past a robot: at a door, in a corridor or on stairs.
+
+A person who is held up stands still or steps back, and then no forecast shows where they want to go. So a *meeting*
+begins when a person comes towards the robot, or stands right at a robot that bars the way. It lasts until they have
+passed, or have gone elsewhere. Distances are along the person's shortest paths, in metres.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+
+from agents.robot.steering.snapshot import PersonForecast, Teammate
+from planning.arrays import Floats
+from planning.paths.geodesic import GeodesicMap
+from planning.paths.geodesic_table import GeodesicTable
+from planning.steering.narrows import Narrows
+from planning.steering.rollouts import STEP_S
+from protocol.messages import Point
+
+APPROACH_SHARE: Final = 0.5
+"""A person comes if they approach the robot at this share of their top speed or faster. A slower person stands."""
+
+STAIRS_SHARE: Final = 0.5
+"""On stairs, a person walks at about this share of their speed."""
+
+APPROACH_STEPS: Final = 2
+"""Number of the steps of a forecast over which the approach is measured."""
+
+NEARS_MOMENT: Final = 3
+"""The moment of a forecast path, about a second ahead, that shows whether the path leads towards the robot."""
+
+COMES_M: Final = 6.0
+"""Greatest distance at which a meeting begins."""
+
+STAIRS_COMES_M: Final = 9.0
+"""Replaces :data:`COMES_M` if the robot or the person is on stairs, because a robot needs long to leave a flight."""
+
+HOLDS_S: Final = 1.0
+"""Time for which a robot still expects a person after they last approached it."""
+
+PATIENCE_S: Final = 6.0
+"""Replaces :data:`HOLDS_S` for a person who stands near the robot, or has stepped back after being held up."""
+
+WAITS_M: Final = 2.5
+"""A person may be waiting if they are within this distance of the robot, or of where they were held up."""
+
+HELD_M: Final = 0.5
+"""A person who stands is held up if the gap between their disc and that of a barring robot is less than this."""
+
+
+@dataclass(slots=True)
+class Meeting:
+    """A person who wants to get past the robot. Positions are metres in the map frame."""
+
+    who: str
+    came_s: float = -math.inf
+    """When the person last approached the robot, or was held up."""
+    held_at: Floats | None = None
+    """(2,): where the person last was while a robot held them up, or barred their stairs; None if none has."""
+    away_m: float = math.inf
+    """The length of the person's path to the robot."""
+    approach_m_s: float = 0.0
+    """How fast that length shrinks."""
+    is_held_up: bool = False
+    """Whether the person stands at a robot that bars their way."""
+
+
+class Meetings:
+    """The meetings of one robot."""
+
+    def __init__(self) -> None:
+        self._meetings: dict[str, Meeting] = {}
+
+    @property
+    def persons(self) -> Collection[str]:
+        """The persons whom the robot met in the last control period."""
+        return self._meetings.keys()
+
+    def update(
+        self,
+        position: Point,
+        forecasts: Mapping[str, PersonForecast],
+        teammates: Sequence[Teammate],
+        narrows: Narrows,
+        destinations: GeodesicTable,
+        now_s: float,
+    ) -> list[Meeting]:
+        """The meetings of this control period, the nearest person first. ``destinations`` has the persons' paths."""
+        robots = np.array([position, *(one.intention[0] for one in teammates)])
+        before = self._meetings
+        self._meetings = {}
+
+        for who, forecast in forecasts.items():
+            meeting = before.get(who) or Meeting(who)
+            if _goes_on(meeting, forecast, robots, narrows, destinations.geodesics, now_s):
+                self._meetings[who] = meeting
+        return sorted(self._meetings.values(), key=lambda one: one.away_m)
+
+
+def _goes_on(
+    meeting: Meeting, forecast: PersonForecast, robots: Floats, narrows: Narrows, walks: GeodesicMap, now_s: float
+) -> bool:
+    """Update a meeting, and return whether it begins or goes on. The first of ``robots`` (n, 2) is this robot."""
+    here = walks.nearest(robots[0])
+    now_m, soon_m = (walks.length(walks.nearest(one), here) for one in forecast.likely[[0, APPROACH_STEPS], :2])
+    meeting.away_m = now_m
+    meeting.approach_m_s = (now_m - soon_m) / (APPROACH_STEPS * STEP_S) if max(now_m, soon_m) < math.inf else 0.0
+
+    # Steps often hide a person from all radios, so on stairs the forecast counts even without a range.
+    robot_climbs, person_climbs = walks.environment.space.are_on_stairs([robots[0], forecast.position]).tolist()
+    is_at_stairs = robot_climbs or person_climbs
+    is_known = is_at_stairs or not forecast.is_lost
+    walks_m_s = APPROACH_SHARE * forecast.top_m_s * (STAIRS_SHARE if person_climbs else 1.0)
+    stands = math.hypot(*forecast.likely[0, 2:4]) < walks_m_s
+
+    near = robots[np.hypot(*(robots - forecast.position).T) < narrows.radius_m + forecast.radius_m + HELD_M]
+    meeting.is_held_up = is_known and stands and len(near) > 0 and bool(narrows.bars(near).any())
+    has_begun = meeting.came_s > -math.inf
+    is_in_reach = now_m < (STAIRS_COMES_M if is_at_stairs else COMES_M)
+    comes = is_known and meeting.approach_m_s >= walks_m_s
+
+    # Leaving a flight takes long, so a mere guess about somebody on the storey beyond is not enough.
+    if comes and robot_climbs and not (has_begun or person_climbs):
+        comes = not forecast.is_lost and _share_nearing(forecast, here, walks) > 0.5
+
+    # A robot that has begun to leave a flight goes on, unless the person leaves too, or stays far off.
+    bars_stairs = has_begun and robot_climbs and now_m < (STAIRS_COMES_M if person_climbs else COMES_M)
+    if meeting.is_held_up or bars_stairs:
+        meeting.held_at = forecast.position
+    if (comes or meeting.is_held_up) and (has_begun or is_in_reach):
+        meeting.came_s = now_s
+    if bars_stairs and meeting.approach_m_s > -walks_m_s:
+        meeting.came_s = now_s
+
+    has_stepped_back = meeting.held_at is not None and math.dist(forecast.position, meeting.held_at) < WAITS_M
+    waits = has_stepped_back or (stands and now_m < WAITS_M)
+    return now_s < meeting.came_s + (PATIENCE_S if waits else HOLDS_S)
+
+
+def _share_nearing(forecast: PersonForecast, place: Floats, walks: GeodesicMap) -> float:
+    """The share of a person's forecast paths that soon come nearer to a place (2,)."""
+    first_m, later_m = (
+        walks.lengths(place, np.array([walks.nearest(one) for one in forecast.paths[:, moment]]))
+        for moment in (0, NEARS_MOMENT)
+    )
+    return float(np.mean(later_m < first_m - HELD_M))

@@ -1,5 +1,0 @@
-"""Reads ranges from an ultra-wideband kit on a serial port.
-
-Each kind of kit has a module with its parser and its commands. These modules do no I/O (:mod:`agents.uwb.kit`).
-:mod:`agents.uwb.serial_kit` handles the port for all kits, and :mod:`agents.uwb.kit_sensors` turns kits into sensors.
-"""

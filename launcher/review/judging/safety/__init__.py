@@ -1,0 +1,4 @@
+"""Did a robot hit anything or anybody, and did it behave at stairs?
+
+Start with :mod:`launcher.review.judging.safety.contacts`.
+"""

@@ -1,0 +1,91 @@
+"""Cost terms prefer what they are named for."""
+
+from dataclasses import replace
+from types import SimpleNamespace
+
+import numpy as np
+
+from agents.robot.steering.snapshot import PersonForecast, Teammate, standing_at
+from agents.robot.steering.terms import behind_door, in_doorway, near_passer_by, parked_in_door
+from planning.environment import Environment
+from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S, STEPS
+from planning.world.doorways import find_doors
+from tests.campaigns.healing import DOOR
+from tests.planning.guard.scenes import BODY
+
+TIMES_S = STEP_S * np.arange(STEPS)
+
+
+def rollouts_along_x(aside_m, **snapshot):
+    tracks = np.zeros((len(aside_m), STEPS + 1, 5))
+    tracks[:, :, 0] = np.linspace(-1.0, 1.0, STEPS + 1)
+    tracks[:, :, 1] = np.array(aside_m)[:, None]
+    return SimpleNamespace(snapshot=SimpleNamespace(**snapshot), tracks=tracks, body=BODY)
+
+
+def walking(start, velocity, top_m_s=1.3):
+    """The forecast of somebody who walks straight on."""
+    moments, steps = (start + np.outer(times_s, velocity) for times_s in (MOMENT_S * np.arange(MOMENTS), TIMES_S))
+    return PersonForecast(
+        moments[None], np.hstack([steps, np.tile([0.0, 0.0, 0.0, 0.0, top_m_s, 0.0], (STEPS, 1))]), 0.2
+    )
+
+
+def test_a_robot_keeps_out_of_the_lane_of_a_passer_by():
+    meets, passes = near_passer_by(rollouts_along_x([0.0, 1.0], passers_by=[walking((2.0, 0.0), (-1.0, 0.0))]))
+    assert meets > passes == 0.0
+
+
+def test_a_robot_stays_out_of_a_door_at_which_the_person_stands_but_follows_them_through():
+    floor = SimpleNamespace(doors=find_doors(Environment(DOOR["outer"], DOOR["holes"])))
+
+    def costs(velocity, y=7.0, top_m_s=1.3, goal_y=5.6):
+        person = {"agent": walking((1.25, y), velocity, top_m_s)}
+        rollouts = rollouts_along_x([0.0, 0.0], floor=floor, forecasts=person, position=(1.25, 5.5))
+        rollouts.tracks[:, :, :2] = np.array([(1.25, 5.6), (2.2, 4.6)])[:, None]
+        route = np.linspace((1.25, 5.5), (1.25, goal_y), 20)
+        rollouts.course = SimpleNamespace(path=route, route=route)
+        rollouts.enough_m = np.zeros(3)
+        return in_doorway(rollouts)
+
+    in_lane, aside = costs((0.0, 0.0))
+    assert in_lane > aside == 0.0
+    assert costs((0.0, 1.3)) is None
+    assert costs((0.0, 0.25), top_m_s=0.25) is None
+    # Somebody stands two metres beyond the door: the robot may pass it, but not stay in it, nor meet them there.
+    assert costs((0.0, 0.0), y=8.1, goal_y=7.0) is None
+    assert costs((0.0, 0.0), y=8.1)[0] > 0.0
+    assert costs((0.0, -1.3), y=8.1, goal_y=7.0)[0] > 0.0
+
+
+def at_door(places, **snapshot):
+    """Rollouts that stand at some places near the door at (1.25, 6.1)."""
+    possible = Environment(DOOR["outer"], DOOR["holes"])
+    floor = SimpleNamespace(possible=possible, doors=find_doors(possible))
+    rollouts = rollouts_along_x([0.0] * len(places), floor=floor, position=places[0], **snapshot)
+    rollouts.tracks[:, :, :2] = np.array(places)[:, None]
+    return rollouts
+
+
+def test_an_escort_does_not_park_at_the_mouth_of_a_door_but_may_drive_through():
+    def costs(enough_m):
+        rollouts = at_door([(1.25, 5.6), (1.25, 5.0)], task=SimpleNamespace(escorts="agent"))
+        route = np.linspace((1.25, 5.6), (1.25, 9.0), 40)
+        rollouts.course = SimpleNamespace(path=route, route=route)
+        rollouts.enough_m = np.full(3, enough_m)
+        return parked_in_door(rollouts)
+
+    at_mouth, before = costs(3.4)
+    assert at_mouth > before == 0.0 and costs(1.0) is None
+
+
+def test_a_follower_leaves_a_metre_behind_a_teammate_that_stands_in_a_door():
+    def costs(y):
+        mate = Teammate("robot1", standing_at((1.25, y)), BODY.ground_m, True, None, True)
+        places = [(1.25, y - 2.0 * BODY.ground_m - gap_m) for gap_m in (0.9, 1.05)]
+        rollouts = at_door(places, teammates=[mate], forecasts={"agent": walking((1.25, 8.0), (0.0, 0.0))})
+        rollouts.body = replace(BODY, outline=BODY.box)
+        return behind_door(rollouts)
+
+    close, clear = costs(6.1)
+    assert close > clear == 0.0 and costs(4.5) is None
