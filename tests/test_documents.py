@@ -1,13 +1,16 @@
 """What the documents point to and name exists: links, files, modules, names, commands, options and scenario keys.
 
-The policy and the estimator of the guide to one's own method are run, too.
+The README's policy, and the policy and the estimator of the guide to one's own method, are run too.
 """
 
 from __future__ import annotations
 
 import ast
+import csv
 import re
 import shlex
+import subprocess
+import sys
 import tomllib
 from collections.abc import Iterator
 from functools import cache
@@ -27,6 +30,7 @@ from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.scenario_file.scenario import Scenario
 from tests.once import command_of
 from tests.places import ROOT
+from tests.processes.manual_programs import read_commands, read_programs
 
 DOCUMENTS = sorted(
     [
@@ -293,6 +297,23 @@ def test_what_a_document_names_exists(document: Path) -> None:
 
 
 # --- Examples
+
+
+@pytest.mark.long
+def test_the_command_of_the_readme_compares_its_policy_in_an_empty_folder(tmp_path: Path) -> None:
+    (policy,) = read_programs("README.md")
+    (arguments,) = read_commands("README.md", "Test your own policy")
+    (tmp_path / "escort.py").write_text(policy, encoding="utf-8")
+
+    command = [Path(sys.executable).with_name("sightline"), *arguments, "--seeds", "1", "--duration", "10"]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+
+    with (tmp_path / "runs" / "evaluation" / "missions.csv").open(encoding="utf-8") as table:
+        missions = {row["policy"]: row for row in csv.DictReader(table)}
+    assert set(missions) == {"escort:Escort+alone", "foresight+alone"}
+    assert float(missions["escort:Escort+alone"]["policy_share"]) == 1.0
+    assert float(missions["escort:Escort+alone"]["driven_m"]) > 5.0  # the spares follow the person
 
 
 @pytest.mark.long

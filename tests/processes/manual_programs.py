@@ -10,11 +10,11 @@ def read_programs(page: str) -> list[str]:
     return re.findall(r"```python\n(.*?)```", (ROOT / page).read_text(encoding="utf-8"), re.DOTALL)
 
 
-def read_commands(page: str, heading: str) -> list[list[str]]:
-    """The arguments of each call of ``sightline`` in the indented blocks of one section."""
+def read_commands(page: str, heading: str, program: str = "sightline") -> list[list[str]]:
+    """The arguments of each call of a program in the indented blocks of one section."""
     _, rest = (ROOT / page).read_text(encoding="utf-8").split(f"\n## {heading}\n")
     section = rest.partition("\n## ")[0]
-    lines = re.findall(r"^ {4}sightline (.*)", section, re.MULTILINE)
+    lines = re.findall(rf"^ {{4}}{program} (.*)", section, re.MULTILINE)
     return [shlex.split(line, comments=True) for line in lines]
 
 

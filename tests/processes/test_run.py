@@ -39,6 +39,7 @@ LAUNCH, KILL = read_commands("README.md", "Launch a team")
 """The run follows the README, but with a small scenario in place of ``office``."""
 
 REVIEW, REPORT = read_commands("README.md", "Review it in rerun")
+((SCRIPT, MISSION),) = read_commands("README.md", "Subscribe from your own program", program="python")
 
 ROOMS = """{"name": "two rooms", "units": "metres", "holes": [], "outer": [
     [0, 0], [8, 0], [8, 2.5], [9, 2.5], [9, 0], [17, 0], [17, 6], [9, 6], [9, 3.5], [8, 3.5], [8, 6], [0, 6]]}"""
@@ -181,17 +182,6 @@ class Page:
         self._connection.__exit__(None, None, None)
 
 
-def subscribe_as_printed(run: Run, page: str, expected: str) -> None:
-    """Let the first program of a page run until it has printed a text."""
-    printed = run.folder / "printed.txt"
-    command = [sys.executable, "-c", read_programs(page)[0]]
-    with printed.open("wb") as output, subprocess.Popen(command, cwd=run.folder, stdout=output) as program:
-        try:
-            wait_for(lambda: expected in printed.read_text(), f"the program of {page} to print '{expected}'")
-        finally:
-            program.kill()
-
-
 def review_as_printed(run: Run, in_contact: float) -> None:
     """Call the README's reviews, and the guide's program that plots contact."""
     names: dict[str, Any] = {}
@@ -219,17 +209,17 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     assert not any("logs" in name or "recordings" in name or "output.txt" in name for name in held), held
 
     with (run.folder / "state.txt").open("wb") as output:
-        state = [sys.executable, EXAMPLE.with_name("mission_state.py"), run.files / "mission.json"]
-        shown = subprocess.Popen(state, stdout=output, stderr=subprocess.STDOUT)
+        state = [sys.executable, ROOT / SCRIPT, MISSION]
+        shown = subprocess.Popen(state, cwd=run.folder, stdout=output, stderr=subprocess.STDOUT)
     request.addfinalizer(shown.wait)
     request.addfinalizer(shown.kill)
     with (run.folder / "chain.txt").open("wb") as output:
-        program = [sys.executable, "-c", read_programs("README.md")[0]]
+        program = [sys.executable, "-c", read_programs("docs/guides/program.md")[0]]
         subscriber = subprocess.Popen(program, cwd=run.folder, stdout=output)
     request.addfinalizer(subscriber.wait)
     request.addfinalizer(subscriber.kill)
-    wait_for(lambda: "True ['base', " in (run.folder / "chain.txt").read_text(), "the README's program to print")
-    subscribe_as_printed(run, "docs/guides/program.md", "person within ")
+    wait_for(lambda: "True ['base', " in (run.folder / "chain.txt").read_text(), "the guide's program to print")
+    wait_for(lambda: "person within " in (run.folder / "chain.txt").read_text(), "the guide's program to locate")
     refused = run.sightline("goal", "8.5,5")
     assert refused.returncode == 2
     assert refused.stderr.startswith("sightline: the person cannot go to (8.5, 5.0)")
@@ -293,7 +283,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
 
     with closing(Page(run)) as page:
         page.hear("mission")
-        assert subscriber.poll() is None, "the README's program outlasts the loss of the leader"
+        assert subscriber.poll() is None, "the guide's program outlasts the loss of the leader"
         run.launcher.send_signal(signal.SIGINT)
         while not (ended := page.hear("ended")["text"]).startswith("The run has ended"):
             assert ended == "No peer of the team is reachable."
@@ -302,7 +292,7 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     assert run.launcher.wait(PATIENCE_S) == 130, run.output
     verdict = run.output.rpartition("\n\n")[2]
     assert len(verdict.splitlines()) <= 20 and max(map(len, verdict.splitlines())) <= 100
-    assert subscriber.wait(PATIENCE_S) == 0, "the README's program ends with the mission"
+    assert subscriber.wait(PATIENCE_S) == 0, "the guide's program ends with the mission"
     assert "Report     runs/trial/report.html" in verdict
     assert f"Leader     {leader} was lost at " in verdict
     assert "Traceback" not in run.output

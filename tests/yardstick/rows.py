@@ -178,7 +178,7 @@ ROWS = {
     ),
 }
 
-HEADLINE_ROWS = ["jackals", "jackals-sight", "large", "steps-alone", "steps-carried", "driven"]
+HEADLINE_ROWS = ["jackals", "jackals-sight", "large", "steps-carried"]
 """The README shows these."""
 
 STEP_ROWS = [name for name, row in ROWS.items() if row.has_steps]

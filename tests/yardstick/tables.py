@@ -20,13 +20,6 @@ Column = Callable[[Results], str]
 BLOCKS = {"yardstick": PLAIN_ROWS, "steps": STEP_ROWS, "driven": DRIVEN_ROWS}
 """A block of the page of measurements → its rows."""
 
-DYING_TEAMS = {
-    "large": "4 Jackals by radio",
-    "large-doors": "4 Jackals by radio",
-    "office": "6 or 7 small, fictitious robots by sight",
-}
-"""A row in which relays fail → its team, as the README names it."""
-
 WRITTEN_SEEDS = 1
 """Number of further seeds in the documents. It gives the README's rows four walks, and the others at least four."""
 
@@ -71,7 +64,6 @@ HEADLINE = {
     "time in contact, %": column("contact", form=".1%"),
     "longest break, s": column("longest_break_s", max, ".0f"),
     **PACE,
-    "right room, % of the time": column("right_room", form=".0%"),
     "contact with dropped radios instead, %": column("breadcrumbs", form=".1%"),
 }
 CONTACT = {
@@ -146,28 +138,11 @@ def show_headline(root: Path, folder: Path) -> str:
     failures = [f"{failed} of the {len(shown)} walks; the full tables say why."] if failed else []
     table = _tabulate(HEADLINE, shown, notes=_note_refusals(shown), failures=failures)
 
-    shown_rows = list(_by_line(shown).values())
-    walks = " or ".join(dict.fromkeys(map(_count_walks, shown_rows)))
+    walks = " or ".join(dict.fromkeys(map(_count_walks, _by_line(shown).values())))
     rows = list(_by_line(results).values())
-    lead = f"Over all {len(rows)} measured rows, some with slower robots and narrower doors:"
-    below = " ".join(filter(None, (f"Walks in each row: {walks}.", _tell_goals(shown_rows), lead)))
-    sentences = filter(None, (_tell_advice(rows), _tell_deaths(results), _tell_dropped_radios(rows)))
+    below = f"Walks in each row: {walks}. Over all {len(rows)} measured rows, some with slower robots:"
+    sentences = filter(None, (_tell_advice(rows), _tell_dropped_radios(rows)))
     return "\n".join((table, "", below, "", *(f"- {text}" for text in sentences)))
-
-
-def _tell_goals(rows: Sequence[Results]) -> str:
-    """How many goals were given up in the walks that follow advice: in all rows, and in the row with the most."""
-    heeding = [[one for one in row.values() if one.held is not None] for row in rows]
-    given_up = [sum((one.goals_given_up or 0) + (one.goals_at_limit or 0) for one in walks) for walks in heeding]
-    if not any(given_up):
-        return ""
-
-    goals = [lost + sum(one.goals_reached or 0 for one in walks) for lost, walks in zip(given_up, heeding, strict=True)]
-    worst = given_up.index(max(given_up))
-    return (
-        f"**Those who follow advice gave up {sum(given_up)} of {sum(goals)} goals**, beyond the team's reach or for "
-        f"lack of progress: {given_up[worst]} of {goals[worst]} in row {worst + 1}."
-    )
 
 
 def _span(rows: Sequence[Results], field: str) -> str:
@@ -177,31 +152,18 @@ def _span(rows: Sequence[Results], field: str) -> str:
 
 
 def _tell_advice(rows: Sequence[Results]) -> str:
+    """What advice costs in the rows in which it is followed."""
     heeding = [row for row in rows if any(one.held is not None and one.pace is not None for one in row.values())]
     if not heeding:
         return ""
+
+    walks = [walk for row in heeding for walk in row.values() if walk.held is not None]
+    given_up = sum((walk.goals_given_up or 0) + (walk.goals_at_limit or 0) for walk in walks)
+    reached = sum(walk.goals_reached or 0 for walk in walks)
     return (
-        f"**Advice costs pace:** where it is followed, it holds the person or robot for {_span(heeding, 'held')} of "
-        f"the time, and leaves {_span(heeding, 'pace')} of the pace."
+        f"**Advice costs pace and goals.** Those who followed it were held for {_span(heeding, 'held')} of the time, "
+        f"and kept {_span(heeding, 'pace')} of their pace. They gave up {given_up} of {given_up + reached} goals."
     )
-
-
-def _tell_deaths(results: Results) -> str:
-    """What a dead relay costs each team with which that was measured."""
-    lost_s: dict[str, list[float]] = {}
-    for name, one in results.items():
-        if one.deaths:
-            lost_s.setdefault(DYING_TEAMS[name.partition("/")[0]], []).append(one.lost_s)
-    if not lost_s:
-        return ""
-
-    costs = ", and ".join(f"{mean(lost_s[team]):.0f} s for {team}" for team in sorted(lost_s))
-    deaths = _deaths(results)
-    unhealed = sum(not death.is_healed for death in deaths)
-    healing = f"all {len(deaths)} failures healed within {DEATH_S:.0f} s"
-    if unhealed:
-        healing = f"{unhealed} of {len(deaths)} failures had not healed after {DEATH_S:.0f} s, where the count stops"
-    return f"**A dead relay costs contact:** on average {costs}; {healing}."
 
 
 def _tell_dropped_radios(rows: Sequence[Results]) -> str:

@@ -35,7 +35,7 @@ from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
 from tests.yardstick.rows import FETCHED, HEADLINE_ROWS, PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
-from tests.yardstick.tables import BLOCKS, DYING_TEAMS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
+from tests.yardstick.tables import BLOCKS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
 from tests.yardstick.touring import judge_advice, run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
@@ -71,8 +71,8 @@ def test_half_of_the_radios_are_traced_and_half_of_the_jackals_with_radios_meet_
     assert mean(traced) == mean(ordinary) == 0.5
 
 
-@pytest.mark.parametrize("row", HEADLINE_ROWS)
-def test_a_row_of_the_readme_has_four_walks_of_four_minutes_and_half_of_them_are_hard(row):
+@pytest.mark.parametrize("row", [*HEADLINE_ROWS, "steps-alone", "driven"])
+def test_a_main_row_has_four_walks_of_four_minutes_and_half_of_them_are_hard(row):
     tours = list_tours([row], WRITTEN_SEEDS)
     assert len({tour.name for tour in tours}) == 4
     assert {tour.file for tour in tours} == {*ROWS[row].files, *ROWS[row].traced}
@@ -260,9 +260,9 @@ def test_an_interrupted_run_goes_on_and_its_tables_are_written_from_what_is_kept
         run("def", [], "--stored", "abc", "--write")
     assert run("abc", [result()] * (len(WRITTEN) - len(list_tours())), "--seeds", "1") == 0
     assert run("def", [], "--stored", "abc", "--write") == 0
-    manual, readme = read_documents()
+    manual, _ = read_documents()
     assert re.search(r"sight links \| 4 × 240 s \| 70.0 \|", manual)
-    assert "on average 3 s for 6 or 7 small, fictitious robots by sight" in readme
+    assert f"{ROWS['office'].title} | 1 × 240 s | 1 | 3.0 | 3.0 | 0 |" in manual
     assert "refuses the team in 1 of the 4 walks of row 9" in manual
     assert manual.count("at commit abc") == len(BLOCKS)
 
@@ -279,28 +279,42 @@ def test_walks_on_other_floors_or_without_steps_have_their_own_lines_and_stay_ou
         assert blocks(manual)["steps"].count(line) == len(STEP_ROWS)
     assert f"{ROWS['jackals'].title} | 4 × 240 s | 90.0 |" in manual
     assert f"{ROWS['jackals'].title}; other people's floors | 2 × 240 s | 50.0 |" in manual
-    assert readme.count("| 90.0 |") == readme.count("| 90 |") == len(HEADLINE_ROWS)
+    assert readme.count("| 90.0 |") == len(HEADLINE_ROWS)
     assert [row for row in ROWS if f"| {ROWS[row].title} |" in readme] == HEADLINE_ROWS
 
 
-def test_the_readme_says_what_advice_and_dead_relays_cost_and_where_dropped_radios_win(run, read_documents):
-    deaths = (Death(at_s=9.0, lost_s=4.0, is_healed=True), Death(at_s=99.0, lost_s=60.0, is_healed=False))
+def test_the_readme_says_what_advice_costs_in_all_rows_and_where_dropped_radios_win(run, read_documents):
+    jackals = result(0.9, 30.0, free_m_min=60.0, held=0.4, no_relays=0.2, breadcrumbs=0.95)
+    driven = result(0.9, 45.0, free_m_min=50.0, held=0.1, no_relays=0.2, breadcrumbs=0.8)
     by_row = {
-        "jackals": result(0.9, 30.0, free_m_min=60.0, held=0.4, no_relays=0.2, breadcrumbs=0.95),
-        "jackals-sight": result(held=0.2, goals_reached=1, goals_given_up=2, goals_at_limit=1),
-        "steps-carried": result(goals_reached=5),
-        "steps-alone": result(held=0.2, goals_reached=8, goals_given_up=1, goals_at_limit=0),
-        "office": result(held=0.2, goals_reached=1, goals_given_up=9, goals_at_limit=0),
-        "driven": result(0.9, 45.0, free_m_min=50.0, held=0.1, no_relays=0.2, breadcrumbs=0.8),
-        "large": structs.replace(result(0.9, 70.0, free_m_min=70.0, no_relays=0.2), deaths=deaths),
+        "jackals": structs.replace(jackals, goals_reached=1, goals_given_up=2, goals_at_limit=1),
+        "driven": structs.replace(driven, goals_reached=8, goals_given_up=1, goals_at_limit=0),
+        "large": result(0.9, 70.0, free_m_min=70.0, no_relays=0.2, goals_reached=5),  # it ignores advice
     }
     run("abc", [by_row.get(tour.row, result()) for tour in WRITTEN], "--seeds", "1", "--write")
     _, readme = read_documents()
 
-    assert "for 10 to 40 % of the time, and leaves 50 to 90 % of the pace" in readme
-    assert "on average 32 s for 4 Jackals by radio; 4 of 8 failures had not healed after 60 s" in readme
+    assert "held for 10 to 40 % of the time, and kept 50 to 90 % of their pace" in readme
+    assert "gave up 16 of 52 goals" in readme
     assert "more contact than the team in 1 of the 2 rows" in readme
-    assert re.search(r"gave up 16 of 52 goals.*: 12 of 16 in row 2\.", readme)
+
+
+def test_the_manual_counts_the_failures_of_relays_that_did_not_heal():
+    deaths = (Death(at_s=9.0, lost_s=4.0, is_healed=True), Death(at_s=99.0, lost_s=60.0, is_healed=False))
+    results = {tour.name: structs.replace(result(), deaths=deaths) for tour in list_tours(["large"], WRITTEN_SEEDS)}
+
+    assert f"{ROWS['large'].title} | 4 × 240 s | 8 | 32.0 | 60.0 | 4 |" in show_in_full(results)
+
+
+def test_the_readme_shows_jackals_by_sight_and_a_row_that_dropped_radios_win():
+    results = read_results(RESULTS, find_commit(ROOT))
+    leads = []
+    for row in HEADLINE_ROWS:
+        walks = [results[tour.name] for tour in list_tours([row], WRITTEN_SEEDS)]
+        leads.append(sum(walk.breadcrumbs - walk.contact for walk in walks if walk.breadcrumbs is not None))
+
+    assert "jackals-sight" in HEADLINE_ROWS
+    assert max(leads) > 0.0
 
 
 def test_the_readme_says_where_the_team_was_refused(run, read_documents):
@@ -309,10 +323,6 @@ def test_the_readme_says_where_the_team_was_refused(run, read_documents):
     _, readme = read_documents()
 
     assert "refuses the team in 1 of the 4 walks of row 3" in readme
-
-
-def test_the_readme_has_a_name_for_each_team_whose_relays_fail():
-    assert set(DYING_TEAMS) == {name for name, row in ROWS.items() if row.deaths_at}
 
 
 def test_one_line_names_a_missing_picture_and_its_source_before_anything_runs(run, maps):
