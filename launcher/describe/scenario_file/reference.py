@@ -102,12 +102,22 @@ def page() -> str:
     Raises:
         ValueError: a key has no description.
     """
-    sections = (
-        f"## {heading}\n\n{_published(inspect.getdoc(table) or '')}\n\n"
-        + markdown_table(("key", "value", "default", "meaning"), _rows(table))
-        for heading, table in SECTIONS.items()
-    )
-    return "\n\n".join((OPENING, *sections)) + "\n"
+    parts = [OPENING]
+    fault_rows: set[tuple[str, ...]] = set()
+    for heading, table in SECTIONS.items():
+        parts += [f"## {heading}", _published(inspect.getdoc(table) or "")]
+        rows = list(_rows(table))
+
+        # The kinds of fault share most of their keys. Each such key has a row only at the first kind that takes it.
+        if table in get_args(Fault):
+            if shared := [row[0] for row in rows if row in fault_rows]:
+                parts.append(f"As above: {', '.join(shared)}.")
+            rows = [row for row in rows if row not in fault_rows]
+            fault_rows.update(rows)
+
+        if rows:
+            parts.append(markdown_table(("key", "value", "default", "meaning"), rows))
+    return "\n\n".join(parts) + "\n"
 
 
 def _rows(table: type) -> Iterator[tuple[str, ...]]:

@@ -18,11 +18,21 @@ from launcher.describe.scenario_file.scenario import Scenario
 from tests.places import ROOT
 
 PAGE = (ROOT / "docs" / "reference" / "scenario_keys.md").read_text(encoding="utf-8")
-ROWS = {
-    heading: {key: cells.split(" | ") for key, cells in re.findall(r"^\| `(\w+)` \| (.*) \|$", text, re.MULTILINE)}
-    for heading, text in re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", PAGE, re.MULTILINE | re.DOTALL)
-}
-"""Heading → key → its value, default and meaning."""
+
+
+def read_rows() -> dict[str, dict[str, list[str]]]:
+    """Heading → key → its value, default and meaning. A key "as above" gets the last row that the page gave it."""
+    sections = {}
+    above = {}
+    for heading, text in re.findall(r"^## (.*?)\n(.*?)(?=^## |\Z)", PAGE, re.MULTILINE | re.DOTALL):
+        rows = {key: cells.split(" | ") for key, cells in re.findall(r"^\| `(\w+)` \| (.*) \|$", text, re.MULTILINE)}
+        shared = re.findall(r"`(\w+)`", "".join(re.findall(r"^As above: .*", text, re.MULTILINE)))
+        sections[heading] = {key: above[key] for key in shared} | rows
+        above |= rows
+    return sections
+
+
+ROWS = read_rows()
 
 
 def tables_in(hint: Any) -> Iterator[type[msgspec.Struct]]:
