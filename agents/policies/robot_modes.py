@@ -1,4 +1,4 @@
-"""The modes of a robot as its leader sees them, and the one table of their transitions and timers.
+"""The modes of a robot as its leader sees them, with the labels and the timers of their transitions.
 
 A row gives the mode that follows from a condition, and the ``source`` and ``reason`` that the robot's task then has.
 :data:`agents.leader.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.

@@ -1,4 +1,4 @@
-"""A voter's belief about the link between any two positions. Planners, leash, ladder and advice all use it.
+"""A voter's belief about the link between any two positions. Posts, mender, leash and advice use it.
 
 The model gives a first margin. The nearest reading corrects that margin, after M. A. Hsieh et al., "Maintaining network
 connectivity and performance in robot teams". The reading may come from a present link or from a failed link. The doubt

@@ -8,8 +8,7 @@ Each plan has four steps:
 4. Derive the tree of links from the goals (:mod:`agents.leader.foresight.chain`).
 
 A team that cannot spare a robot to follow the person takes fixed posts instead
-(:mod:`agents.leader.planner.who_plans`). Other features need no special cases here. The table shows how each of them
-is modelled:
+(:mod:`agents.leader.planner.who_plans`). The table shows how other features are modelled:
 
 ==================  ==========================================================================
 router, node        a link of the link model
