@@ -270,6 +270,7 @@ class DriverSeat:
 
         # Update the robot's activity, and write its report.
         holder = held.holder_near(claim, body) if claim is not None and command.limit == "ground" else None
+        self.teammates.awaited = holder
         goal = None if task is None or task.escorts else task.goal
         is_unanswered = motions.odometry.is_unanswered(now_s)
         self._watch.note(

@@ -1,4 +1,7 @@
-"""Lets a robot that rests at its goal make way for a teammate that cannot get round it.
+"""Lets a robot make way for a teammate that cannot get round it.
+
+A robot that rests at its goal in a narrow place does so as the teammate comes. Anywhere else, it does so once the
+teammate reports that it is blocked. If two robots block each other, the one without the right of way goes aside first.
 
 The robot drives to a bay (:mod:`agents.robot.steering.bays`), and returns when the teammate has left the narrow place.
 If the teammate's goal lies in a narrow place too, the teammate would bar the way back from any bay beyond that goal.
@@ -10,7 +13,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import replace
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -43,6 +46,21 @@ PATIENCE_S: Final = 10.0
 RETRY_S: Final = 30.0
 """Time after which the robot makes way for such a teammate once more."""
 
+INSISTS_S: Final = 3.0
+"""Of two robots that block each other, the one with the right of way goes aside too after this long."""
+
+SETS_OFF_S: Final = 6.0
+"""Longest time that a blocked teammate gets to use the room that was made for it."""
+
+
+class _Block(NamedTuple):
+    """A teammate that this robot has blocked."""
+
+    mate: str
+    path: Floats
+    """(m, 2): the teammate's path, from where it was blocked."""
+    since_s: float
+
 
 class LettingPass:
     """Remembers the teammate for which one robot has left its goal."""
@@ -53,23 +71,55 @@ class LettingPass:
         self._chosen_s = -math.inf
         self._stands: dict[str, tuple[Floats, float]] = {}
         """Where each teammate that wants to pass stands, and since when."""
+        self._blocks_since_s: dict[str, float] = {}
+        """Since when this robot has blocked each teammate."""
+        self._block: _Block | None = None
+        """The block that this robot is clearing."""
 
     def update(self, snapshot: Snapshot, body: SteeredBody) -> Yielding | None:
         """Where the robot waits for a teammate in this control period; None if it keeps its goal."""
+        passing = self._find_blocked(snapshot, body) or self._find_coming(snapshot, body)
+        if passing is None:
+            self._mate = None
+            return None
+
+        mate, path = passing
+        if mate.name != self._mate or snapshot.time_s >= self._chosen_s + BAY_S:
+            self._bay = _choose_bay(mate, path, snapshot, body)
+            self._chosen_s = snapshot.time_s
+        self._mate = mate.name
+        return None if self._bay is None else Yielding(None, self._bay)
+
+    def _find_blocked(self, snapshot: Snapshot, body: SteeredBody) -> tuple[Teammate, Floats] | None:
+        """The blocked teammate for which the robot goes aside, until it has driven past, and its path (m, 2)."""
+        now_s = snapshot.time_s
+        blocked = [one for one in snapshot.teammates if one.blocked_on is not None]
+        self._blocks_since_s = {one.name: self._blocks_since_s.get(one.name, now_s) for one in blocked}
+
+        for mate in snapshot.teammates:
+            if (block := self._block) is not None and block.mate == mate.name:
+                has_passed = math.dist(mate.intention[0], block.path[0]) > body.ground_m + mate.ground_m
+                if not has_passed and now_s < block.since_s + SETS_OFF_S:
+                    return mate, block.path
+                self._blocks_since_s.pop(mate.name, None)
+
+        self._block = None
+        for mate in blocked:
+            blocks_s = now_s - self._blocks_since_s.get(mate.name, now_s)
+            if mate.blocked_on is not None and _has_to_go_aside(mate, mate.blocked_on, blocks_s, snapshot, body):
+                self._block = _Block(mate.name, mate.blocked_on, now_s)
+                return mate, mate.blocked_on
+        return None
+
+    def _find_coming(self, snapshot: Snapshot, body: SteeredBody) -> tuple[Teammate, Floats] | None:
+        """The teammate whose path (m, 2) the robot would bar by resting at its goal, and that path."""
         rests = math.dist(snapshot.position, snapshot.task.goal) < AT_GOAL_M
         for mate in () if snapshot.task.escorts else snapshot.teammates:
             is_near = math.dist(mate.intention[0], snapshot.position) < WAITS_M
             is_due = mate.name == self._mate or (self._mate is None and rests and is_near)
-            if is_due and (path := _find_barred_path(mate, snapshot, body)) is not None:
-                if self._has_stalled(mate, snapshot.time_s):
-                    continue
-                if mate.name != self._mate or snapshot.time_s >= self._chosen_s + BAY_S:
-                    self._bay = _choose_bay(mate, path, snapshot, body)
-                    self._chosen_s = snapshot.time_s
-                self._mate = mate.name
-                return None if self._bay is None else Yielding(None, self._bay)
-
-        self._mate = None
+            path = _find_barred_path(mate, snapshot, body) if is_due else None
+            if path is not None and not self._has_stalled(mate, snapshot.time_s):
+                return mate, path
         return None
 
     def _has_stalled(self, mate: Teammate, now_s: float) -> bool:
@@ -79,6 +129,18 @@ class LettingPass:
             self._stands[mate.name] = mate.intention[0], now_s
             return False
         return now_s > since_s + PATIENCE_S
+
+
+def _has_to_go_aside(mate: Teammate, path: Floats, blocks_s: float, snapshot: Snapshot, body: SteeredBody) -> bool:
+    """Whether the robot makes way for a teammate whose path (m, 2) it has blocked for ``blocks_s``.
+
+    A robot that only waits ahead of the teammate in a queue does not. Nor does it give up its goal to the teammate.
+    """
+    if mate.is_awaited:
+        return mate.goes_first or blocks_s >= INSISTS_S
+
+    rests = not snapshot.task.escorts and math.dist(snapshot.position, snapshot.task.goal) < AT_GOAL_M
+    return rests and math.dist(path[-1], snapshot.task.goal) > body.ground_m + mate.ground_m
 
 
 def _find_narrows(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> Narrows:

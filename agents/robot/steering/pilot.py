@@ -110,6 +110,9 @@ wherever it sees one of the forecast paths. It also applies to the one metre tha
 CLAIM_PERIODS: Final = 4.0
 """Number of control periods for which a claim has to last. By then the answer to the next claim has surely arrived."""
 
+SETS_OFF_STEPS: Final = 6
+"""Near a teammate, a standing robot sends a claim only if it wishes to set off within this many steps."""
+
 LONG_CLAIM_S = 1.6
 """Where no teammate is near, a robot claims this much driving time, so that lost messages do not slow it."""
 
@@ -330,12 +333,15 @@ class Pilot:
         is_held = command.limit and math.hypot(*drive.velocity) < 0.3 * self.body.top_m_s
         self._delay = min(self._delay + 2, MOST_DELAY) if is_held else max(self._delay - 4, 0)
 
+        # A robot that lets a teammate go first must not hold the ground that the teammate needs for that.
+        waits = costs.get("near_teammate", 0.0) > 0.0 and _begins_at_rest(wish)
+
         clearing = snapshot.clearing
         yielding = snapshot.yielding
         waits_for = course.waits_for if clearing is None or not _find_bay(snapshot, self.body) else clearing.who
         manoeuvre = Manoeuvre(
             intention=None if stays else wish[_DELAYED_STEPS[self._delay], :2],
-            claim=None if stays else self._claim(snapshot, path, length_m, far_m, first_m_s),
+            claim=None if stays or waits else self._claim(snapshot, path, length_m, far_m, first_m_s),
             path=course.path,
             left_m=left_m,
             waits_for=waits_for if stays else None,
@@ -433,6 +439,12 @@ class Pilot:
         wanted_m = min(wanted_m, length_m)
         pieces = min(math.ceil(wanted_m / CLAIM_PITCH_M), 12)
         return walk_points(path, np.arange(pieces + 1, dtype=np.float64) * (wanted_m / max(pieces, 1)))
+
+
+def _begins_at_rest(track: Floats) -> bool:
+    """Whether a rollout's track (STEPS + 1, 5) neither drives nor turns in its first steps."""
+    speed_m_s, turning_rad_s = np.abs(track[: SETS_OFF_STEPS + 1, 3:]).max(axis=0)
+    return bool(speed_m_s <= STANDS_M_S and turning_rad_s <= TURNS_RAD_S)
 
 
 def _creep_m_s(body: Body) -> float:

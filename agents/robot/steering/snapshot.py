@@ -86,6 +86,10 @@ class Teammate(NamedTuple):
     clears: FlightCleared | None = None
     is_slowed: bool = False
     """Whether the teammate's guard slows it for anything but its reserved area. It then lags behind its intention."""
+    blocked_on: Floats | None = None
+    """(m, 2): the teammate's path, if this robot's reserved area has long kept it from driving on; else None."""
+    is_awaited: bool = False
+    """Whether this robot waits for the teammate's reserved area."""
 
 
 class PersonForecast(NamedTuple):

@@ -108,7 +108,7 @@ class SteeredRobot:
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take note of the teammates' intentions; steer and report once in each control period."""
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
-            self._seat.teammates.hear(event.envelope.sender, state.position, state.driving, now_s)
+            self._seat.teammates.hear(event.envelope.sender, state.position, state.driving, now_s, state.path)
             self._seat.strangers.hear(event.envelope.sender, state, now_s)
         elif isinstance(event, Woken) and now_s >= self.next_s - EARLY_S:
             # Steering between two reports would release reserved area, and request more, without telling the leader.

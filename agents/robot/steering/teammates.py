@@ -36,11 +36,23 @@ class Teammates:
         self._name = name
         self._grounds_m = grounds_m
         self._heard: dict[str, tuple[Point, DrivingReport, float]] = {}
+        self._blocked_on: dict[str, Floats] = {}
+        """The path of each teammate that this robot blocks."""
+        self.awaited: str | None = None
+        """The teammate for whose reserved area this robot waited in its last control period."""
 
-    def hear(self, robot: str, position: Point, driving: DrivingReport | None, now_s: float) -> None:
-        """Record a teammate's position and driving report. A teammate without a driving report is assumed to stand."""
-        if robot in self._grounds_m:
-            self._heard[robot] = position, driving or _RESTING, now_s
+    def hear(
+        self, robot: str, position: Point, driving: DrivingReport | None, now_s: float, path: Sequence[Point] = ()
+    ) -> None:
+        """Record a teammate's position, driving report and path. A teammate without a report is assumed to stand."""
+        if robot not in self._grounds_m:
+            return
+
+        report = driving or _RESTING
+        self._heard[robot] = position, report, now_s
+        self._blocked_on.pop(robot, None)
+        if len(path) > 1 and (report.activity, report.limit, report.waits_for) == ("blocked", "ground", self._name):
+            self._blocked_on[robot] = np.array(path, dtype=np.float64)
 
     def see(self, sightings: Sequence[Sighting]) -> None:
         """Forget the unheard robots that the scanner has found. They are obstacles, and neither drive on nor relay."""
@@ -65,6 +77,8 @@ class Teammates:
                 name not in ranks or ranks[name][0] < own,
                 report.clears if now_s < heard_s + FOLLOWED_S else None,
                 report.limit not in ("", "ground"),
+                self._blocked_on.get(name) if now_s < heard_s + FOLLOWED_S else None,
+                name == self.awaited,
             )
             for name, (position, report, heard_s) in self._heard.items()
             if now_s < heard_s + REMEMBERED_S
