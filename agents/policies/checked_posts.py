@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import math
 import reprlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice, pairwise, takewhile
+from typing import Final
 
 import numpy as np
 import shapely
@@ -16,8 +17,12 @@ from agents.policies.checked_policy import CheckedPolicy
 from agents.policies.policy import Policy
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Posts, Situation
+from planning.paths.polyline import length, walk
 from planning.trees.deployment import NO_CHAIN
 from protocol.messages import ChainReason, Placement, Plan, Point
+
+QUEUE_STEP_M: Final = 0.25
+"""Spacing of the positions on a spare's path that are tried in place of an occupied goal."""
 
 
 class UnfitPosts(ValueError):
@@ -135,38 +140,59 @@ class _Check:
         return posts
 
     def _spares(self, situation: Situation, posts: Posts, taken: Iterable[Point]) -> list[Placement]:
-        """A position for each robot that is not a relay. A movable goal is kept clear of all other goals."""
+        """A position for each robot that is not a relay, by rising right of way.
+
+        A movable goal is kept clear of all other goals. The robot that is nearest to its goal chooses first, and gets
+        the right of way, so that no robot has to overtake another.
+        """
         sent = (
             {}
             if situation.previous is None
             else {placement.robot: placement.position for placement in situation.previous.placements}
         )
+        wanted = {
+            name: self._checked(name, posts.spares.get(name, sent.get(name, here)), situation)
+            for name, here in situation.robots.items()
+            if name not in posts.relays
+        }
+        drives_m = {
+            name: self._site.geodesics.length(self._site.inside(situation.robots[name]), goal)
+            for name, goal in wanted.items()
+        }
+
+        # Kept goals that may not move are fixed first. Those that may move yield to the goals of this plan.
         occupied = [*taken, *situation.obstacles]
         found = []
-        for name, here in situation.robots.items():
-            if name in posts.relays:
-                continue
-            wanted = self._checked(name, posts.spares.get(name, sent.get(name, here)), situation)
-            may_move = self._moves_kept_goals or name in posts.spares
-            place = self._clear(wanted, [*occupied, situation.agent], here) if may_move else wanted
+        for name in sorted(wanted, key=lambda one: ((one in posts.spares) != self._moves_kept_goals, drives_m[one])):
+            place = wanted[name]
+            if self._moves_kept_goals or name in posts.spares:
+                place = self._clear(place, [*occupied, situation.agent], situation.robots[name])
             occupied.append(place)
             found.append(Placement(robot=name, position=place, spare=True))
 
         if unknown := posts.spares.keys() - situation.robots.keys():
             raise self._unknown(min(unknown), situation)
-        return found
+        return sorted(found, key=lambda one: drives_m[one.robot], reverse=True)
 
     def _clear(self, wanted: Point, occupied: list[Point], here: Point) -> Point:
-        """The position nearest to ``wanted`` that is clear of ``occupied``; ``here`` if there is none."""
+        """The last position on the path from ``here`` to ``wanted`` that is clear of ``occupied``.
+
+        So robots with one goal line up on their way to it. If the whole path is taken, the nearest clear placement
+        serves; and if there is none, ``here``.
+        """
+        site = self._site
 
         def is_clear(place: Point) -> bool:
-            return all(math.dist(place, other) >= self._site.apart_m for other in occupied)
+            return all(math.dist(place, other) >= site.apart_m for other in occupied)
 
-        if is_clear(wanted):
-            return wanted
-        graph = self._site.placements
-        order = np.argsort(graph.distances_from(wanted), kind="stable")
-        return next(filter(is_clear, (self._site.inside(graph.positions[row]) for row in order)), here)
+        def list_others() -> Iterator[Point]:
+            if site.geodesics.joins(here, wanted):
+                path = site.geodesics.path(wanted, site.inside(here))
+                yield from map(site.inside, walk(path, np.arange(QUEUE_STEP_M, length(path), QUEUE_STEP_M)))
+            for row in np.argsort(site.placements.distances_from(wanted), kind="stable"):
+                yield site.inside(site.placements.positions[row])
+
+        return wanted if is_clear(wanted) else next(filter(is_clear, list_others()), here)
 
     def _read(self, name: str, place: Point) -> Point:
         """The two numbers of a goal from the policy, which may be a tuple, a list, an array or a tensor."""

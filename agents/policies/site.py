@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
+import math
+from collections.abc import Iterable, Sequence
+from typing import Final
+
 import numpy as np
 from numpy.typing import ArrayLike
+from scipy.optimize import linear_sum_assignment
 
 from agents.core.mission_seed import present_run
 from agents.policies.chain_planner import ChainPlanner
@@ -17,6 +22,12 @@ from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
 from planning.space import Space
 from protocol.messages import Point
+
+DOOR_STEPS_M: Final = np.arange(0.25, 2.1, 0.25)
+"""The distances by which a relay may be moved out of a door's mouth."""
+
+UNREACHABLE_M: Final = 1e4
+"""Stands for the path length to an unreachable goal, because an assignment needs finite costs."""
 
 
 class Site:
@@ -120,13 +131,45 @@ class Site:
         """The cheapest relay chain from the base station to a position, as robot name → goal, in the chain's order.
 
         The cost is the distance that the robots drive, plus a small cost for each link. The result is None if the
-        robots cannot form such a chain.
+        robots cannot form such a chain. No relay has to overtake another, and none parks in a narrow door if its links
+        allow that.
 
         Complexity: O(2^k N²) at worst, for k robots and N placements.
         """
         robots = {name: self.inside(where) for name, where in situation.robots.items()}
         standing = [name for name in situation.relays if name in robots]
-        return self._planner.cheapest_relays(announce([place]), robots, standing, situation.obstacles)
+        relays = self._planner.cheapest_relays(announce([place]), robots, standing, situation.obstacles)
+        if not relays:
+            return relays
+
+        # Robots that share a path drive the same sum in any order. The least sum of squares keeps their order.
+        names = list(relays)
+        goals = self._leave_doors(relays.values(), place, situation.obstacles)
+        drives_m = np.array([self.geodesics.lengths(robots[name], np.array(goals)) for name in names])
+        rows = linear_sum_assignment(np.square(np.nan_to_num(drives_m.T, posinf=UNREACHABLE_M)))[1]
+        return {names[row]: goal for row, goal in zip(rows, goals, strict=True)}
+
+    def _leave_doors(self, goals: Iterable[Point], place: Point, obstacles: Sequence[Point]) -> list[Point]:
+        """The goals of a chain to ``place``, each moved out of a door's mouth if it keeps both its links there."""
+        chain = [self.base, *goals, place]
+        if not isinstance(self._source, Roadmap):
+            return chain[1:-1]
+
+        mouths = self._source.mouths
+        for row in 1 + np.flatnonzero(mouths.contain(np.array(chain[1:-1]))):
+            before, goal, after = chain[row - 1 : row + 2]
+            others = (*chain[1:row], *chain[row + 1 : -1], *obstacles)
+
+            # A relay that moves along one of its links is likely to keep that link.
+            headings_rad = np.angle(np.subtract([before, after], goal) @ (1.0, 1.0j))
+            steps = np.outer(DOOR_STEPS_M, np.exp(1.0j * np.append(headings_rad, headings_rad + math.pi))).ravel()
+            places = goal + np.column_stack([steps.real, steps.imag])
+            for x, y in places[self.placements.free.contains(places) & ~mouths.contain(places)].tolist():
+                is_free = all(math.dist((x, y), other) >= self.apart_m for other in others)
+                if is_free and self.joins(before, (x, y)) and self.joins((x, y), after):
+                    chain[row] = x, y
+                    break
+        return chain[1:-1]
 
     def foresight(self, situation: Situation) -> Posts:
         """The whole deployment that the reference planner would choose, for policies that change only a part of it."""

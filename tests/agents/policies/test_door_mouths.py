@@ -13,8 +13,10 @@ from agents.leader.foresight.uncrossing import uncross
 from agents.leader.planner.gap_stops import GapStops
 from agents.leader.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
+from agents.policies import Site, Situation
 from agents.policies.assignment import assign
 from agents.policies.robot_modes import Transition
+from agents.policies.whereabouts import announce
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
 from planning.environment import Environment
@@ -69,6 +71,15 @@ def test_a_relay_leaves_the_door_although_it_has_both_links_there(settings):
     assert any(
         FLOOR.sees(BASE, first) and FLOOR.sees(first, one) and FLOOR.sees(one, PERSON) for one in (first, second)
     )
+
+
+def test_the_chain_for_a_policy_of_ones_own_leaves_the_door():
+    site = Site.of(team_of().roadmap)
+    situation = Situation(announce([(5.0, 5.0)]), {"robot1": IN_DOOR})
+    chain = site.chain(situation, (5.0, 5.0))
+    assert not bars(chain["robot1"])
+    assert FLOOR.sees(BASE, chain["robot1"])
+    assert FLOOR.sees(chain["robot1"], (5.0, 5.0))
 
 
 @pytest.mark.parametrize("start", [(5.0, 0.6), (5.0, 1.1), IN_DOOR])

@@ -5,7 +5,7 @@ from __future__ import annotations
 import inspect
 import math
 from functools import cache
-from itertools import pairwise
+from itertools import pairwise, permutations
 
 import numpy as np
 import pytest
@@ -98,10 +98,28 @@ def test_whoever_is_not_named_stays_and_nobody_stands_in_another() -> None:
     assert places == {**ROBOTS, "robot5": FAR}
     after = plan(Dictated(Posts({}, dict.fromkeys(list(ROBOTS)[:3], FAR))), (4.5, 10.0), before=before)
     places = {placement.robot: placement.position for placement in after.placements}
-    assert places["robot1"] == FAR
+    assert places[min(list(ROBOTS)[:3], key=lambda name: site().geodesics.length(ROBOTS[name], FAR))] == FAR
     assert places["robot4"] == ROBOTS["robot4"]
     assert min(math.dist(a, b) for a in places.values() for b in places.values() if a != b) >= 0.5
     assert len(set(places.values())) == 5
+
+
+def test_spares_with_one_goal_line_up_on_their_way_to_it_and_the_first_has_the_right_of_way() -> None:
+    robots = {"robot1": (2.0, 10.5), "robot2": (4.0, 10.5), "robot3": (3.0, 10.5)}
+    answer = plan(Dictated(Posts({}, dict.fromkeys(robots, (6.0, 10.5)))), FAR, robots)
+    assert [one.robot for one in answer.placements] == ["robot1", "robot3", "robot2"]
+    assert np.allclose([one.position for one in answer.placements], [(5.0, 10.5), (5.5, 10.5), (6.0, 10.5)])
+
+
+@pytest.mark.parametrize("names", [*permutations(["robot1", "robot2", "robot3"])])
+def test_no_relay_of_a_chain_has_to_overtake_another(names: tuple[str, ...]) -> None:
+    """The robots stand in a row in a winding corridor, so every assignment has the same sum of distances."""
+    floor = Environment(shapely.LineString([(0, 0), (9, 0), (9, 6), (0, 6)]).buffer(0.5, 1).exterior.coords[:-1])
+    planner = DeploymentPlanner(floor, (0.0, 0.0), 0.2, "inflection")
+    own = Site(floor, (0.0, 0.0), planner, robot_speed_m_s=1.0, agent_speed_m_s=1.0, apart_m=APART_M)
+    robots = dict(zip(names, [(1.0, 0.0), (2.0, 0.0), (3.0, 0.0)], strict=True))
+    chain = own.chain(Situation(announce([(0.0, 6.0)]), dict(sorted(robots.items()))), (0.0, 6.0))
+    assert list(chain) == list(names[1:])
 
 
 def test_a_goal_deep_in_a_wall_is_moved_to_the_nearest_floor() -> None:
