@@ -22,6 +22,8 @@ from tests.figures.table import Size, Table, judged, percent
 from tests.places import ROOT
 
 FLOORS = ("benchmark/corridor", "benchmark/ring", "benchmark/warehouse")
+FROM_A_ROOM = str(ROOT / "tests/yardstick/scenarios/jackals_by_sight_floor11.toml")
+"""Five Jackals start in a small room. That is the worst known case of the fast world."""
 
 BY_RADIO = ("escort:Escort+alone", "learner:Learner+alone")
 BY_SIGHT = (*BY_RADIO, "corner_watch:CornerWatch+alone")
@@ -30,7 +32,7 @@ POLICIES = {SMALL_BY_SIGHT: BY_SIGHT, JACKALS_BY_SIGHT: BY_SIGHT, JACKALS_BY_RAD
 AIMS = {SMALL_BY_SIGHT: 5.0, JACKALS_BY_SIGHT: 8.0}
 """The greatest mean error that is aimed at, in points."""
 
-SEEDS = 1
+SEEDS = 2
 DURATION_S = 45.0
 
 Timed = tuple[Outcome, float]
@@ -80,7 +82,10 @@ def measure(size: Size, folder: Path) -> Table:
 def _run(team: str, policy: str, seeds: range, duration_s: float, world: str) -> list[Timed]:
     walk = read_walk(AS_STATED)
     size = read_size(AS_STATED)
-    cells = [prepare_cell(_read(team, name), walk, policy, size, duration_s, world=world) for name in FLOORS]
+    floors = [_read(team, name) for name in FLOORS]
+    if team == JACKALS_BY_SIGHT:
+        floors.append(read_floor(FROM_A_ROOM))
+    cells = [prepare_cell(_ignore_advice(one), walk, policy, size, duration_s, world=world) for one in floors]
     missions = [(cell, seed) for cell in cells for seed in seeds]
     if world == "whole":
         return list(run_seeds(lambda number: _time(*missions[number]), range(len(missions))))
@@ -91,7 +96,7 @@ def _run(team: str, policy: str, seeds: range, duration_s: float, world: str) ->
 
 
 def _read(team: str, name: str) -> Floor:
-    """A floor with a kind of team. The person ignores advice in both worlds."""
+    """A floor with a kind of team."""
     floor = read_floor(f"{name}_radio" if team == JACKALS_BY_RADIO else f"{name}_sight")
     scenario = floor.scenario
     if team == JACKALS_BY_SIGHT:
@@ -101,6 +106,11 @@ def _read(team: str, name: str) -> Floor:
             robots=structs.replace(jackals.robots, count=scenario.robot_count),
             agent=structs.replace(scenario.agent, speed_m_s=jackals.agent.speed_m_s),
         )
+    return replace(floor, scenario=scenario)
+
+
+def _ignore_advice(floor: Floor) -> Floor:
+    scenario = floor.scenario
     return replace(floor, scenario=structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=False)))
 
 
