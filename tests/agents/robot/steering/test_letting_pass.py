@@ -7,10 +7,10 @@ import numpy as np
 import pytest
 
 from agents.peer.composition import Casting
-from agents.scene.body import SteeredBody
-from agents.steering.floors import steered_floor
-from agents.steering.letting_pass import INSISTS_S, SETS_OFF_S, LettingPass
-from agents.steering.teammates import Teammates
+from agents.robot.perception.body import SteeredBody
+from agents.robot.steering.floors import steered_floor
+from agents.robot.steering.letting_pass import INSISTS_S, SETS_OFF_S, LettingPass
+from agents.robot.steering.teammates import Teammates
 from planning.environment import Environment
 from planning.paths.polyline import distance
 from protocol.messages import DrivingReport, RobotTask
