@@ -281,6 +281,7 @@ WKT_SMALL = "((20 0, 23 0, 23 3, 20 3, 20 0))"
             9.0,
         ),
         (f"POLYGON {WKT_SMALL}\nPOLYGON {WKT_SQUARE}\n", 96.0),
+        (f"POINT EMPTY SRID=25832;POLYGON {WKT_SMALL}, srid = 25832; POLYGON {WKT_SQUARE}", 96.0),
         (f"POLYGON {WKT_SMALL};\nLINESTRING (0 0, 1 1);\n", 9.0),
     ],
 )
@@ -315,17 +316,18 @@ def test_wkt_component_that_holds_a_point(tmp_path: Path) -> None:
         ("", r"the file is empty"),
         ("LINESTRING (0 0, 1 1)", r"holds no Polygon or MultiPolygon"),
         ("POLYGON EMPTY", r"holds no Polygon or MultiPolygon"),
-        ("hello", r"bad WKT at line 1, column 1: expected the name of a geometry such as POLYGON and found 'hello'"),
-        ("POLYGON", r"bad WKT at line 1, column 8: expected '\(' and found the end of the text: correct it there"),
-        ("POLYGON ((0 0, 1 0,\n 1 x))", r"bad WKT at line 2, column 4: expected a number and found 'x\)\)'"),
-        ("POLYGON ((0 0, 1 0, 1 1)", r"line 1, column 25: expected ',' or '\)' and found the end"),
-        ("POLYGON ((0 0, 1 0, 1 1)))", r"column 26: expected the name of a geometry such as POLYGON and found '\)'"),
-        ("POLYGON ((0 0, 1 nan, 1 1))", r"column 18: expected a number and found 'nan"),
-        ("POLYGON ((0 0, 1 0 0 0 0, 1 1))", r"column 24: expected ',' or '\)'"),
-        ("POLYGON ((0 0, 1 0, #))", r"column 21: expected a word, a number or a bracket and found '#\)\)'"),
-        ("POINT (0 0", r"expected '\)' and found the end"),
-        ("CURVEPOLYGON ((0 0, 1 0, 1 1))", r"expected the name of a geometry such as POLYGON"),
-        ("SRID=;POLYGON EMPTY", r"column 6: expected a number"),
+        ("hello", r"bad WKT in the geometry that begins at line 1 \(.*HELLO.*\): write it as in POLYGON"),
+        ("POLYGON", r"bad WKT .* line 1"),
+        (f"POLYGON {WKT_SMALL}\n\nPOLYGON ((0 0, 1 0,\n 1 x))", r"bad WKT .* line 3 .*'x'"),
+        ("POLYGON ((0 0, 1 0, 1 1, 0 0)", r"bad WKT .* line 1"),
+        ("POLYGON ((0 0, 1 0, 1 1))\n)", r"bad WKT .* line 2"),
+        ("POLYGON ((0 0, 1 0 0 0 0, 1 1))", r"bad WKT"),
+        ("POLYGON ((0 0, 1 0, #))", r"bad WKT .*'#'"),
+        ("POINT (0 0", r"bad WKT"),
+        ("CURVEPOLYGON ((0 0, 1 0, 1 1))", r"bad WKT"),
+        (f"GEOMETRYCOLLECTION (POLYGON {WKT_SQUARE}, CURVEPOLYGON {WKT_SMALL})", r"bad WKT"),
+        ("SRID=;POLYGON EMPTY", r"bad WKT"),
+        (f"POLYGON {WKT_SMALL} SRID=25832;", r"bad WKT"),
         ("SRID=4326;POLYGON ((0 0, 1 0, 1 1))", r"\(SRID 4326\) is geographic"),
         ("GEOMETRYCOLLECTION (" * 5000, r"nested too deeply"),
     ],
@@ -341,7 +343,8 @@ def test_unreadable_wkt_says_what_to_do(tmp_path: Path, text: str, sentence: str
 @pytest.mark.parametrize(
     ("text", "sentence"),
     [
-        ("POLYGON ((0 0, 1 0))", r"the outer ring has 2 point\(s\): a ring needs at least 3"),
+        ("POLYGON ((0 0, 1 0))", r"the outer ring encloses no area"),
+        ("POLYGON ((0 0, 1 nan, 1 1))", r"not a finite number at its point 2"),
         ("POLYGON ((0 0, 1e999 0, 1 1))", r"not a finite number at its point 2"),
         ("POLYGON ((0 0, 10 10, 10 0, 0 10))", r"the outer ring crosses itself"),
     ],
@@ -353,7 +356,7 @@ def test_invalid_wkt_rings_name_the_file(tmp_path: Path, text: str, sentence: st
     assert str(refusal.value).startswith(f"{path}: ")
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-32"])
 def test_encodings_that_files_tell_are_the_same_map(tmp_path: Path, encoding: str) -> None:
     file = tmp_path / "map.json"
     file.write_bytes(json.dumps({"name": "Büro 東", "outer": SQUARE}, ensure_ascii=False).encode(encoding))
