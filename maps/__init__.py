@@ -1,7 +1,7 @@
 """The floor plans that come with Sightline: one polygon file for each, in metres, with its source and licence.
 
-This package also holds :mod:`maps.compilation`, which compiles and caches the numerical kernels of both ``planning``
-and ``estimation``. Those two must not import each other, and this is the only package that imports no other.
+This is the only package that imports no other, so it also holds what several of them need. :mod:`maps.compilation`
+compiles and caches the numerical kernels, and :mod:`maps.user_text` decodes users' text files.
 """
 
 from __future__ import annotations

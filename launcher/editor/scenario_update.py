@@ -24,8 +24,8 @@ from launcher.describe.starter.radios import RADIOS, name_radio
 from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import EditRefused
 from launcher.editor.saving import ScenarioCopy
+from maps.user_text import decode
 from planning.environment import Environment
-from planning.map_files.text_file import decode
 
 _Key: TypeAlias = tuple[str, ...]
 

@@ -17,9 +17,10 @@ import numpy as np
 import yaml
 from numpy.typing import ArrayLike, NDArray
 
+from maps.user_text import NotText, decode
 from planning.arrays import Floats
 from planning.environment.polygon_validation import FARTHEST_M
-from planning.map_files.text_file import NotText, UnreadableMap, decode
+from planning.map_files.text_file import UnreadableMap
 
 OCCUPIED_ABOVE: Final = 0.65
 FREE_BELOW: Final = 0.196
@@ -227,7 +228,7 @@ def read_yaml(path: Path) -> dict[Any, Any]:
         place = "" if where is None else f", line {where.line + 1}"
         problem = getattr(fault, "problem", None)
         if isinstance(fault, NotText):
-            raise BadGrid(f"{path}: this is not text: give the .yaml file of a grid, not its image") from None
+            raise BadGrid(f"{path}: this is not text: give the .yaml file of a grid, in UTF-8") from None
         line = "" if where is None else "".join(text.splitlines()[where.line : where.line + 1])
         if "\t" in line[: len(line) - len(line.lstrip())]:
             raise BadGrid(f"{path}{place}: it begins with a tab, and YAML needs spaces there: replace it") from None

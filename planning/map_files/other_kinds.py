@@ -27,7 +27,7 @@ _BY_BEGINNING: Final = (
     (rb"#ROSBAG V", _BAG),
     (rb"\x89MCAP", _MCAP),
     (rb"\s*rosbag2_bagfile_information:", _BAG_2),
-    (rb"(?:\xef\xbb\xbf)?\s*ISO-10303-21;.*FILE_SCHEMA\s*\(\s*\(\s*'IFC", _IFC),
+    (rb"\W*ISO-10303-21;.*FILE_SCHEMA\s*\(\s*\(\s*'IFC", _IFC),
     (rb".{0,400}<(\w+:)?(ifcXML|iso_10303_28)\b", _IFC),
     (rb"\0\0\0.\n\tOSMHeader|\xff\xe0\x04o5m2", _PACKED_OSM),
     (

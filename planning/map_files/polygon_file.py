@@ -17,6 +17,7 @@ from typing import Any
 
 import numpy as np
 
+from maps.user_text import DecodedText
 from planning.arrays import Floats
 from planning.environment.polygon_validation import InvalidEnvironment, read_ring, signed_area
 from planning.map_files.choices import Choices
@@ -44,7 +45,7 @@ from planning.map_files.rooms import (
     shape_of,
 )
 from planning.map_files.storeys.level_choice import tell_of_others
-from planning.map_files.text_file import MOST_CORNERS, DecodedText, UnreadableMap, check_points, read_text
+from planning.map_files.text_file import MOST_CORNERS, UnreadableMap, check_points, read_text
 from planning.map_files.well_known_text import BadText, is_well_known_text, parse
 from planning.map_files.zipped_file import find_units, size_of
 

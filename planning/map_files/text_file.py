@@ -1,4 +1,4 @@
-"""Reads map files as people save them: texts in UTF-8, in UTF-16 as Windows does, or in an old code page.
+"""Reads map files, and limits their size.
 
 If a user names a file of another kind, such as a drawing in DWG, the error says what the file is and what to do with
 it.
@@ -6,18 +6,14 @@ it.
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from maps.user_text import DecodedText, NotText, decode
 from planning.map_files.other_kinds import kind_by_content
 from planning.map_files.zipped_file import DamagedArchive, read_bytes, size_of
-
-OLD_CODE_PAGE: Final = "cp1252"
-"""The encoding that old programs in Western Europe write. Coordinates are plain digits in every code page."""
 
 MOST_BYTES: Final = 20_000_000
 """Size of the largest file that is read, except for images. It is twenty times what the floor of a large airport
@@ -35,18 +31,7 @@ MOST_POINTS: Final = 200_000
 COMPARE_WITH_PLAN: Final = "`sightline map` with --picture draws this floor over the plan: compare them"
 """The advice that is among the assumptions of each picture of a plan."""
 
-_MARKS: Final = (
-    (codecs.BOM_UTF8, "utf-8"),
-    (codecs.BOM_UTF32_LE, "utf-32-le"),  # tested before UTF-16, whose mark has the same first bytes
-    (codecs.BOM_UTF32_BE, "utf-32-be"),
-    (codecs.BOM_UTF16_LE, "utf-16-le"),
-    (codecs.BOM_UTF16_BE, "utf-16-be"),
-)
-_SPACES: Final = frozenset(b"\t\n\f\r")
-
-_DXF: Final = re.compile(
-    rb"AutoCAD Binary DXF|(?:\xef\xbb\xbf)?(?:\s*999\s*[\r\n][^\r\n]*[\r\n])*\s*0\s*[\r\n]\s*SECTION"
-)
+_DXF: Final = re.compile(rb"AutoCAD Binary DXF|\W*(?:999\s*[\r\n][^\r\n]*[\r\n]\s*)*0\s*[\r\n]\s*SECTION")
 
 
 class UnreadableMap(ValueError):
@@ -59,43 +44,6 @@ class LevelNeeded(UnreadableMap):
     def __init__(self, text: str, levels: Sequence[str] = ()) -> None:
         super().__init__(text)
         self.levels = tuple(levels)
-
-
-class NotText(ValueError):
-    """Bytes that are not text in any usual encoding."""
-
-
-@dataclass(frozen=True, slots=True)
-class DecodedText:
-    """A decoded text."""
-
-    content: str
-    is_guess: bool
-    """Whether the code page was guessed, so that letters beyond ASCII may be wrong."""
-
-
-def decode(content: bytes) -> DecodedText:
-    """Decode the bytes of a text file, without its byte-order mark, and with plain line breaks and spaces.
-
-    Text that is copied from a web page or a word processor has non-breaking spaces, which no format accepts as spaces.
-
-    Raises:
-        NotText: the bytes hold control characters, or do not fit the encoding that they begin with.
-    """
-    encoding = next((name for mark, name in _MARKS if content.startswith(mark)), None)
-    if encoding is None and b"\0" in content[:4]:  # texts that we read begin with ASCII
-        encoding = "utf-16-be" if content[0] == 0 else "utf-16-le"
-    try:
-        text = content.decode(encoding or "utf-8").removeprefix("\ufeff")
-        is_guess = False
-    except UnicodeDecodeError:
-        if encoding is not None:
-            raise NotText from None
-        text = content.decode(OLD_CODE_PAGE, errors="replace")
-        is_guess = True
-    if any(sign < " " and ord(sign) not in _SPACES for sign in set(text)):
-        raise NotText
-    return DecodedText(text.replace("\r\n", "\n").replace("\r", "\n").replace("\xa0", " "), is_guess)
 
 
 def split_level(path: Path) -> tuple[Path, str | None]:
@@ -192,4 +140,4 @@ def read_text(path: Path, formats: str) -> DecodedText:
     try:
         return decode(read_content(path, formats))
     except NotText:
-        raise UnreadableMap(f"{path}: this is not text: {formats}") from None
+        raise UnreadableMap(f"{path}: this is not text: save it as UTF-8, or {formats}") from None

@@ -21,6 +21,7 @@ from cryptography.hazmat.primitives.serialization import (
     pkcs12,
 )
 
+from maps.user_text import decode_any
 from protocol.credentials.holders import KeyFault
 
 _UNREADABLE = (ValueError, TypeError, UnsupportedAlgorithm)
@@ -93,8 +94,6 @@ def _read(file: Path, passwords: Sequence[str], variable: str) -> CertificateBun
         content = file.read_bytes()
     except OSError as problem:
         raise KeyFault(f"{file} cannot be read ({problem.strerror})", "check its name") from problem
-    if content.startswith((b"\xff\xfe", b"\xfe\xff")):  # PEM, as Windows saves it
-        content = content.decode("utf-16", errors="replace").encode()
     with warnings.catch_warnings(action="ignore"):  # Java and Windows write encodings that are not quite DER
         for password in (None, *(one.encode(errors="surrogateescape") for one in passwords if one)):
             with suppress(*_UNREADABLE):
@@ -106,9 +105,10 @@ def _read(file: Path, passwords: Sequence[str], variable: str) -> CertificateBun
 
 
 def _parse(content: bytes, password: bytes | None) -> CertificateBundle:
-    if b"-----BEGIN " in content:
-        certificates = x509.load_pem_x509_certificates(content) if b"CERTIFICATE-----" in content else []
-        key = load_pem_private_key(content, password) if b"PRIVATE KEY-----" in content else None
+    pem = decode_any(content).content.encode()
+    if b"-----BEGIN " in pem:
+        certificates = x509.load_pem_x509_certificates(pem) if b"CERTIFICATE-----" in pem else []
+        key = load_pem_private_key(pem, password) if b"PRIVATE KEY-----" in pem else None
         return CertificateBundle(tuple(certificates), key)
     with suppress(*_UNREADABLE):
         return CertificateBundle((x509.load_der_x509_certificate(content),))

@@ -14,8 +14,8 @@ import numpy as np
 
 from launcher.describe.logs.clock_texts import read_moments
 from launcher.wording import printable
+from maps.user_text import NotText, decode
 from planning.arrays import Floats, Ints
-from planning.map_files.text_file import NotText, decode
 
 
 class BadData(ValueError):

@@ -7,7 +7,7 @@ import tomllib
 from pathlib import Path
 from typing import Any, Final
 
-from planning.map_files.text_file import NotText, decode
+from maps.user_text import NotText, decode
 
 MOST_DEPTH: Final = 8
 """Greatest depth of nested tables and lists. No valid key of these files is nested as deeply."""

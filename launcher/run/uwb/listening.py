@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import codecs
 import difflib
 import math
 import time
@@ -15,6 +14,7 @@ from agents.hardware.uwb.kit import Kit, KitRange, NoRange, Role, Said, TextKit
 from agents.hardware.uwb.kits import KITS
 from agents.hardware.uwb.serial_kit import POLLS_EVERY_S, SerialKit
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from maps.user_text import decode_any
 
 CHUNK: Final = 65536
 """Greatest size of the pieces in which a file is read, in bytes."""
@@ -112,11 +112,12 @@ def _from_file(kit: type[Kit], file: Path, note: Callable[[str], None]) -> Itera
 
 
 def _said_in(parser: Kit, file: Path) -> Iterator[Said]:
-    """Yield the messages in a file. A terminal on Windows may have saved a kit's text as UTF-16."""
+    """Yield the messages in a file or a pipe."""
     is_text = isinstance(parser, TextKit)
-    with file.open("rb") as stream:
-        is_wide = is_text and stream.peek(2).startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-        wide = codecs.getincrementaldecoder("utf-16")("replace")
-        while data := stream.read1(CHUNK):
-            yield from parser.feed(wide.decode(data).encode() if is_wide else data)
+    if is_text and file.is_file():  # a terminal may have saved it in any encoding
+        yield from parser.feed(decode_any(file.read_bytes()).content.encode())
+    else:
+        with file.open("rb") as stream:
+            while data := stream.read1(CHUNK):
+                yield from parser.feed(data)
     yield from parser.feed(b"\n" if is_text else b"")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from codecs import BOM_UTF8
 from collections.abc import Callable, Iterable
 from itertools import count
 from pathlib import Path
@@ -20,6 +19,7 @@ from launcher.simulate.evaluation.axes import World, name_method
 from launcher.simulate.evaluation.range_tap import RangedWalk
 from launcher.simulate.evaluation.tracks import KeptTrack
 from launcher.wording import counted
+from maps.user_text import decode_any
 from protocol.messages import Point
 
 SET_ASIDE: Final = "set_aside.jsonl"
@@ -204,8 +204,9 @@ class OutcomeFile:
 
     def _read_lines(self) -> list[tuple[bytes, Outcome]]:
         """Each line that is not empty, with its outcome."""
-        whole = self._file.read_bytes().removeprefix(BOM_UTF8) if self._file.exists() else b""
+        whole = self._file.read_bytes() if self._file.exists() else b""
         lines = whole.split(b"\n")
+        lines[0] = decode_any(lines[0]).content.encode()  # an editor may have put a byte order mark before it
         is_cut_off = bool(lines[-1].strip()) and not _is_json(lines[-1])
         cut_off = [lines.pop()] if is_cut_off else []
         found = [(line, self._decode(line, number)) for number, line in enumerate(lines, 1) if line.strip()]

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
 
+from maps.user_text import decode_any
 from planning.map_files.cad.dxf_layers import choose_layers
 from planning.map_files.text_file import UnreadableMap, check_corners, is_dxf, read_content
 
@@ -61,4 +62,4 @@ def _count_lines(content: bytes) -> Counter[str]:
         if (found := _NAME.search(body))
     }
     lines = Counter(_LINE.findall(content, drawn.start()))
-    return Counter({name.decode(errors="replace"): count for name, count in lines.items() if name not in hidden})
+    return Counter({decode_any(name).content: count for name, count in lines.items() if name not in hidden})

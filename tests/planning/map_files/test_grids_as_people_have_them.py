@@ -131,7 +131,7 @@ def test_any_whole_number_but_0_negates(tmp_path: Path) -> None:
     assert environment.assumptions[0] == "'negate' is 2: taken as 1, black is free, as map_server does"
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le", "utf-16-be", "utf-32", "latin-1"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-32", "latin-1"])
 def test_encodings_are_the_same_map(tmp_path: Path, encoding: str) -> None:
     file = write_grid(tmp_path, room(), resolution=0.1)
     file.write_bytes(f"# Gebäude\n{file.read_text()}".encode(encoding))

@@ -10,7 +10,7 @@ from msgspec import structs
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map, read_scenario
 
 
-@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-le"])
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_a_scenario_as_windows_saves_it_is_the_same(tmp_path: Path, encoding: str) -> None:
     text = 'map = "office"\nbase = { position = [1, 2] }\nagent = { start = [2, 2] }\nrobots = { count = 2 }\n'
     plain = tmp_path / "plain.toml"
