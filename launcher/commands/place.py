@@ -97,7 +97,7 @@ def place(
             is_replacing = bool(team.radio.routers) or len(carried) < len(team.routers)
             removal = ", and remove its placed routers" if is_replacing else ""
             tell(f"Add these lines at the end of the scenario{removal}:")
-            typer.echo("\n".join(["", *write_tables(proposal, has_wifi="wifi" in team.base.sensors)]))
+            typer.echo("\n" + write_tables(proposal, has_wifi="wifi" in team.base.sensors), nl=False)
 
 
 def _name_barring_door(opened: OpenedScenario) -> str:

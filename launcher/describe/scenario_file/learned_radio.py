@@ -11,11 +11,14 @@ from typing import TYPE_CHECKING, Final, Literal
 import msgspec
 
 from launcher.describe.scenario_file.toml_file import read_toml
-from protocol.messages import LearnedRadio
+from protocol.messages import LearnedRadio, Point
 
 if TYPE_CHECKING:
     from planning.space import Space
 
+_HEADING: Final = (
+    "What a team has learned of radio in its building. A scenario names this file as `learned` in [radio]."
+)
 _REMEDY: Final = "save it anew with `sightline review --learned`, or remove radio.learned"
 
 
@@ -34,21 +37,25 @@ def save_learned(path: Path, learned: LearnedRadio, frequency_ghz: float, space:
     Raises:
         OSError: the file cannot be written.
     """
+    import tomlkit  # imported late, because a router's installation lacks it
+
+    from launcher.describe.scenario_file.toml_writing import make_rows, toml_text
+
     values = msgspec.structs.asdict(learned)
-    places = "".join(_write_place(x, y, loss_db, space) for x, y, loss_db in values.pop("places"))
-    numbers = "".join(f"{key} = {value}\n" for key, value in values.items())
-    path.write_text(
-        "# What a team has learned of radio in its building. A scenario names this file as `learned` in [radio].\n"
-        f"version = 1\nfrequency_ghz = {frequency_ghz}\n\n[learned]\n{numbers}"
-        f"places = [  # x and y in metres, and the loss in dB\n{places}]\n",
-        encoding="utf-8",
-    )
+    rows = [(place, _name_place(place[:2], space)) for place in values.pop("places")]
+    values["places"] = make_rows("x and y in metres, and the loss in dB", rows)
+
+    document = tomlkit.document()
+    document.add(tomlkit.comment(_HEADING))
+    document.update(version=1, frequency_ghz=frequency_ghz, learned=values)
+    path.write_text(toml_text(document), encoding="utf-8")
 
 
-def _write_place(x: float, y: float, loss_db: float, space: Space) -> str:
-    true_x, true_y = space.in_frame((x, y))
-    comment = (level := space.name_level((x, y))) and f"  # ({true_x:.1f}, {true_y:.1f}) m, {level}"
-    return f"    [{x}, {y}, {loss_db}],{comment}\n"
+def _name_place(position: Point, space: Space) -> str:
+    """The storey of a position, and x and y on that storey; empty on a single floor."""
+    x, y = space.in_frame(position)
+    level = space.name_level(position)
+    return f"({x:.1f}, {y:.1f}) m, {level}" if level else ""
 
 
 def read_learned(path: Path, frequency_ghz: float, fault: type[ValueError]) -> LearnedRadio:

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Final
 
+import tomlkit
+from tomlkit.items import Array, Table
+
+from launcher.describe.scenario_file.toml_writing import add_key, make_rows, toml_text
 from launcher.describe.starter.first_hosts import BASE_ADDRESS, assign_addresses
 from launcher.describe.starter.kinds import WALKING_M_S, OfferedKind
 from launcher.describe.starter.offered_agents import RobotAgent
@@ -15,6 +18,9 @@ from protocol.messages import Point
 
 if TYPE_CHECKING:
     from planning.building import Building
+
+_Line = tuple[str, Any, str]
+"""A key, its value, and its comment or ``""``."""
 
 DURATION_S: Final = 90
 """The length of a mission under field conditions."""
@@ -26,6 +32,8 @@ _COMMENT_AT: Final = 26
 """The column of comments."""
 
 _NORTH: Final = "north on the plan, for the phone's compass: 90 up, 0 right, 180 left, 270 down"
+
+_WIFI: Final[_Line] = ("sensors.wifi", {}, "measures the signals of its links")
 
 _COMMENTS: Final = {
     "profile": "sets size, speed, braking and margins; a key of your own overrides it",
@@ -83,10 +91,10 @@ def write_scenario(
         space = Space.of(building)
         return position if building is None else (*space.in_frame(position), space.name_storey(position))
 
-    team = [_line("count", count, "they start around the base station")]
+    team: _Line = ("count", count, "they start around the base station")
     if starts:
-        rows = (f"    {_spell(placed(one))}," for one in starts)
-        team = ["starts = [  # robots on wheels serve the storey on which they start", *rows, "]"]
+        rows = ((_round_lists(placed(one)), "") for one in starts)
+        team = ("starts", make_rows("robots on wheels serve the storey on which they start", rows), "")
 
     form = "[x, y] in metres, in the frame of the map" if building is None else '[x, y, "storey"] in metres'
     why = (
@@ -102,49 +110,44 @@ def write_scenario(
     moves = "Your robot drives" if robot else "A person walks"
     relays = "routers" if not count else "robots and routers" if routers else "robots"
     links = "lines of sight" if radio is BY_SIGHT else "radio links"
-    wifi = [_line("sensors.wifi", {}, "measures the signals of its links")] if not count and robot is None else []
+    wifi = [_WIFI] if not count and robot is None else []
     length_s = duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S)
     why_suggested = "while the position is this one, `sightline size` also tries others"
-    lines = [
-        f"# {moves} from room to room, and {relays} keep a chain of {links} to the base station.",
-        f"# Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys.",
-        *([_line("map", map_name)] if isinstance(map_name, str) else []),
-        *([] if hosts else [_line("duration_s", length_s)]),
-        *_north_lines(north_deg, has_phone=robot is None),
-        *([] if building is None or isinstance(map_name, str) else _building_lines(building, map_name)),
-        "",
-        "[base]",
-        _line("position", placed(base)),
-        *([_line("suggested", placed(base), why_suggested)] if suggested else []),
-        *wifi,
-        "",
-        f"[agent]  # {'your robot, which Sightline never drives' if robot else 'the person'}",
-        _line("start", placed(start)),
-        *(_line(*line) for line in agent),
-        *wifi,
-    ]
 
-    if count:
-        lines += ["", "[robots]", *team, *(_line(key, one, _COMMENTS.get(key, "")) for key, one in kind.table.items())]
-    lines += ["", "[radio]", *(_line(*line) for line in radio.lines)]
-    if radio is not BY_SIGHT and robot is None:
-        lines += _ranging_lines(has_kit=count > 0)
-    if hosts:
-        lines += _network_lines(routers or {})
-    for name, position in (routers or {}).items():
-        lines += ["", f"[routers.{name}]", _line("position", placed(position)), *wifi]
-    return "\n".join(lines) + "\n"
-
-
-def _north_lines(north_deg: float | None, *, has_phone: bool) -> list[str]:
+    document = tomlkit.document()
+    document.add(
+        tomlkit.comment(f"{moves} from room to room, and {relays} keep a chain of {links} to the base station.")
+    )
+    document.add(tomlkit.comment(f"Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys."))
+    if isinstance(map_name, str):
+        add_key(document, "map", map_name)
+    if not hosts:
+        add_key(document, "duration_s", length_s)
     if north_deg is not None:
-        return [_line("north_deg", north_deg, _NORTH)]
-    return [_line("# north_deg", 90, f"state {_NORTH}")] if has_phone else []
+        add_key(document, "north_deg", north_deg, _NORTH, _COMMENT_AT)
+    elif robot is None:
+        document.add(tomlkit.comment(f"{'north_deg = 90':<{_COMMENT_AT - 2}}# state {_NORTH}"))
+    if building is not None and not isinstance(map_name, str):
+        document.update(_building_tables(building, map_name))
+
+    suggestion = [("suggested", placed(base), why_suggested)] if suggested else []
+    who = "your robot, which Sightline never drives" if robot else "the person"
+    document["base"] = _table([("position", placed(base), ""), *suggestion, *wifi])
+    document["agent"] = _table([("start", placed(start), ""), *agent, *wifi], who)
+    if count:
+        document["robots"] = _table([team, *((key, one, _COMMENTS.get(key, "")) for key, one in kind.table.items())])
+
+    document["radio"] = _table(radio.lines)
+    if radio is not BY_SIGHT and robot is None:
+        document["ranging"] = _ranging_table(has_kit=count > 0)
+    if hosts:
+        document["network"] = _network_table(routers or {})
+    if routers:
+        document["routers"] = {name: _table([("position", placed(at), ""), *wifi]) for name, at in routers.items()}
+    return toml_text(document)
 
 
-def _person_lines(
-    robots: int, heeds: bool, why: str, building: Building | None, *, is_real: bool
-) -> list[tuple[str, Any, str]]:
+def _person_lines(robots: int, heeds: bool, why: str, building: Building | None, *, is_real: bool) -> list[_Line]:
     """Return a person's keys besides ``start``, each with value and comment. ``why`` is the comment of ``heeds``."""
     steps = ("steps", True, "the team locates the person by the steps that their phone counts")
     if is_real:
@@ -163,76 +166,67 @@ def _person_lines(
     ]
 
 
-def _ranging_lines(*, has_kit: bool) -> list[str]:
+def _ranging_table(*, has_kit: bool) -> Table:
     if not has_kit:
-        return ["", "[ranging]", _line("kit", False, "the team has no ultra-wideband radios")]
-    return [
-        "",
-        "[ranging]  # ultra-wideband, which passes walls too, and then reads long",
-        _line("tag", "helmet", 'where the person wears it; "body" gives a larger region'),
-        "",
-        "[ranging.simulated]",
-        _line("model", "building", "errors and lost answers as they are published"),
-    ]
+        return _table([("kit", False, "the team has no ultra-wideband radios")])
+    tag = ("tag", "helmet", 'where the person wears it; "body" gives a larger region')
+    table = _table([tag], "ultra-wideband, which passes walls too, and then reads long")
+    table["simulated"] = _table([("model", "building", "errors and lost answers as they are published")])
+    return table
 
 
-def _network_lines(routers: Iterable[str]) -> list[str]:
-    return [
-        "",
-        "[network]",
-        _line("keys", "keys", "the folder of the team's credentials"),
-        _line("kind", "ad-hoc", "a host reaches only its neighbours, and Sightline relays"),
-        _line("address", BASE_ADDRESS, "of the base station"),
-        *(_line(f"hosts.{name}", address) for name, address in assign_addresses(routers).items()),
-    ]
+def _network_table(routers: Iterable[str]) -> Table:
+    return _table(
+        [
+            ("keys", "keys", "the folder of the team's credentials"),
+            ("kind", "ad-hoc", "a host reaches only its neighbours, and Sightline relays"),
+            ("address", BASE_ADDRESS, "of the base station"),
+            *((f"hosts.{name}", address, "") for name, address in assign_addresses(routers).items()),
+        ]
+    )
 
 
-def _building_lines(building: Building, maps: Mapping[str, str]) -> list[str]:
+def _building_tables(building: Building, maps: Mapping[str, str]) -> dict[str, Any]:
+    """The storeys, and the stairs and lifts if there are any."""
     names = [storey.name for storey in building.storeys]
-    lines = []
-    for storey in building.storeys:
-        key = storey.name if re.fullmatch(r"[A-Za-z0-9_-]+", storey.name) else _spell(storey.name)
-        lines += ["", f"[storeys.{key}]", _line("map", maps[storey.name]), _line("elevation_m", storey.elevation_m)]
+    storeys = {
+        storey.name: _table([("map", maps[storey.name], ""), ("elevation_m", storey.elevation_m, "")])
+        for storey in building.storeys
+    }
+    tables: dict[str, Any] = {"storeys": storeys}
 
     for flight in building.flights:
         ends = (*flight.path[0], names[flight.foot]), (*flight.path[-1], names[flight.head])
-        lines += ["", "[[stairs]]", _line("ends", ends, "the middle of the first and of the last step")]
+        lines: list[_Line] = [("ends", ends, "the middle of the first and of the last step")]
         if len(flight.path) > 2:
-            lines.append(_line("turns", flight.path[1:-1]))
-        lines.append(_line("width_m", flight.width_m))
+            lines.append(("turns", flight.path[1:-1], ""))
+        lines.append(("width_m", flight.width_m, ""))
         if flight.landings_m:
-            lines.append(_line("landings", flight.landings_m, "level from and to, along the middle"))
+            lines.append(("landings", flight.landings_m, "level from and to, along the middle"))
         if flight.is_ramp:
-            lines.append(_line("ramp", True))
+            lines.append(("ramp", True, ""))
+        tables.setdefault("stairs", tomlkit.aot()).append(_table(lines))
 
     for lift in building.lifts:
-        stops = [names[stop] for stop in lift.storeys]
-        lines += ["", "[[lifts]]", _line("outline", lift.outline), _line("storeys", stops)]
+        lines = [("outline", lift.outline, ""), ("storeys", [names[stop] for stop in lift.storeys], "")]
         if lift.kind != "lift":
-            lines.append(_line("kind", lift.kind, "closed to robots"))
-    return lines
+            lines.append(("kind", lift.kind, "closed to robots"))
+        tables.setdefault("lifts", tomlkit.aot()).append(_table(lines))
+    return tables
 
 
-def _line(key: str, value: Any, comment: str = "") -> str:
-    pair = f"{key} = {_spell(value)}"
-    return f"{pair:<{_COMMENT_AT - 2}}  # {comment}" if comment else pair
+def _table(lines: Iterable[_Line], heading_comment: str = "") -> Table:
+    table = tomlkit.table()
+    if heading_comment:
+        table.comment(heading_comment)
+        table.trivia.comment_ws = "  "
+    for key, value, comment in lines:
+        add_key(table, key, _round_lists(value), comment, _COMMENT_AT)
+    return table
 
 
-def _spell(value: Any) -> str:
-    """Write a string, a boolean, a number, a list of these, or an empty table as TOML. Lists are rounded to 1 mm."""
-    if value == {}:
-        return "{}"
-    if isinstance(value, str):
-        return f'"{"".join(map(_escape, value))}"'
-    if isinstance(value, bool | int | float):
-        return str(value).lower()
-    items = (item if isinstance(item, str | tuple) else round(float(item), 3) for item in value)
-    return f"[{', '.join(map(_spell, items))}]"
-
-
-def _escape(sign: str) -> str:
-    if sign in '"\\':
-        return f"\\{sign}"
-    if "\ud800" <= sign <= "\udfff":  # a byte of a file's name that is not UTF-8, which TOML cannot hold
-        return "?"
-    return sign if sign.isprintable() else f"\\U{ord(sign):08X}"
+def _round_lists(value: Any) -> Any:
+    """Round the numbers in a position, or in a list of positions, to millimetres. Other values stay as they are."""
+    if isinstance(value, str | int | float | dict | Array):
+        return value
+    return [_round_lists(item) if isinstance(item, str | tuple) else round(float(item), 3) for item in value]

@@ -2,10 +2,7 @@
 
 from __future__ import annotations
 
-import json
 import os
-import re
-from collections.abc import Iterator
 from copy import deepcopy
 from pathlib import Path
 from typing import Any, Final, TypeAlias
@@ -92,27 +89,3 @@ def _persons(raw: Table) -> dict[str, Table]:
 
 def _remove(table: Table, place: str, *keys: str) -> list[str]:
     return [place + key for key in keys if table.pop(key, None) is not None]
-
-
-def toml_text(raw: Table) -> str:
-    """TOML with a heading for each table at the top. Deeper tables are inline."""
-    lines = [*_pairs({key: value for key, value in raw.items() if not isinstance(value, dict)})]
-    for name, table in raw.items():
-        if isinstance(table, dict):
-            lines += ["", f"[{name}]", *_pairs(table)]
-    return "\n".join(lines) + "\n"
-
-
-def _pairs(table: Table) -> Iterator[str]:
-    for key, value in table.items():
-        yield f"{key if re.fullmatch('[A-Za-z0-9_-]+', key) else _value(key)} = {_value(value)}"
-
-
-def _value(value: object) -> str:
-    if isinstance(value, dict):
-        return f"{{ {', '.join(_pairs(value))} }}"
-    if isinstance(value, list):
-        return f"[{', '.join(map(_value, value))}]"
-    if isinstance(value, str | bool):
-        return json.dumps(value, ensure_ascii=False).replace("\x7f", r"\u007f")
-    return str(value)

@@ -11,7 +11,8 @@ from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario
 from launcher.describe.scenario_file.toml_file import read_toml
-from launcher.simulate.gazebo.driven_scenario import moved, toml_text, with_drivers
+from launcher.describe.scenario_file.toml_writing import toml_text
+from launcher.simulate.gazebo.driven_scenario import moved, with_drivers
 from launcher.simulate.gazebo.ros_files import BRIDGE, LAUNCH_TEXT, LAYOUT, WORLD, bridge_text, layout_text
 from launcher.simulate.gazebo.world import world_text
 from planning.environment import Environment

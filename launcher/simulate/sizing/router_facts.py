@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Sequence
 from itertools import count
 from typing import TYPE_CHECKING
 
@@ -68,11 +67,17 @@ def state_proposal(
     )
 
 
-def write_tables(proposal: RouterProposal, *, has_wifi: bool = False) -> Iterator[str]:
+def write_tables(proposal: RouterProposal, *, has_wifi: bool = False) -> str:
     """The lines for the end of a scenario file. If the team ``has_wifi`` sensors, each router gets one too."""
+    import tomlkit  # imported late, because a router's installation lacks it
+
+    from launcher.describe.scenario_file.toml_writing import add_key, toml_text
+
+    tables = {}
     for router in proposal.routers:
         position = [*router.position, router.storey] if router.storey else [*router.position]
-        yield f"[routers.{router.name}]"
-        yield f"position = {json.dumps(position, ensure_ascii=False)}  # linked to {router.linked_to}"
+        tables[router.name] = table = tomlkit.table()
+        add_key(table, "position", position, f"linked to {router.linked_to}")
         if has_wifi:
-            yield "sensors.wifi = {}"
+            add_key(table, "sensors.wifi", {})
+    return toml_text({"routers": tables})

@@ -17,7 +17,8 @@ from launcher.api import simulate_prepared
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from launcher.describe.scenario_file.toml_file import read_toml
-from launcher.simulate.gazebo.driven_scenario import moved, toml_text
+from launcher.describe.scenario_file.toml_writing import toml_text
+from launcher.simulate.gazebo.driven_scenario import moved
 from launcher.simulate.gazebo.export import export
 from tests.campaigns.gazebo.judge import judge
 from tests.campaigns.gazebo.own_robot import is_navigated, with_pose_driver

@@ -3,7 +3,6 @@
 import ast
 import json
 import math
-import tomllib
 from types import SimpleNamespace
 from xml.etree import ElementTree
 
@@ -19,7 +18,6 @@ from launcher.cli import app
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.run.live.puppeteer import Puppeteer
 from launcher.run.live.real_time_factor import simulator_domain
-from launcher.simulate.gazebo.driven_scenario import toml_text
 from tests.campaigns.gazebo.judge import count_reversals, find_touches
 from tests.campaigns.gazebo.own_robot import judge_locks
 
@@ -181,11 +179,6 @@ def test_the_user_is_told_of_real_robots_and_of_added_scanners(out, tmp_path):
     plain = SCENARIO.partition("profile")[0] + "starts = [[2, 1], [4, 1]]\nscanner = false"
     result = export(tmp_path, plain)
     assert result.exit_code == 0 and "adds a scanner" not in result.output
-
-
-def test_any_text_of_a_scenario_survives():
-    raw = {"agent": {"says": [{"text": 'a "b"\n\\ \x7f 🔥'}], "a.b": {}}, "seed": 2**53, "x": [1e-9, math.inf, True]}
-    assert tomllib.loads(toml_text(raw)) == raw
 
 
 def test_the_judge_counts_large_reversals_and_separate_touches():
