@@ -24,7 +24,7 @@ def add_key(table: Table | tomlkit.TOMLDocument, key: str, value: Any, comment: 
     if comment:
         item.comment(comment)
         item.trivia.comment_ws = " " * max(column - len(key) - len(" = ") - len(item.as_string()), 2)
-    table.add(tomlkit.key(key.split(".")), item)
+    table.add(tomlkit.key(key.split(".")) if "." in key else key, item)
 
 
 def make_rows(comment: str, rows: Iterable[tuple[Sequence[Any], str]]) -> Array:

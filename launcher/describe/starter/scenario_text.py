@@ -114,10 +114,9 @@ def write_scenario(
     length_s = duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S)
     why_suggested = "while the position is this one, `sightline size` also tries others"
 
+    story = f"{moves} from room to room, and {relays} keep a chain of {links} to the base station."
     document = tomlkit.document()
-    document.add(
-        tomlkit.comment(f"{moves} from room to room, and {relays} keep a chain of {links} to the base station.")
-    )
+    document.add(tomlkit.comment(story))
     document.add(tomlkit.comment(f"Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys."))
     if isinstance(map_name, str):
         add_key(document, "map", map_name)
