@@ -2,9 +2,10 @@
 
 Run it beside Nav2, in Nav2's namespace. The scenario says `command = "path"` for this robot (docs/reference/ros2.md).
 
-    python3 ros2_follow_path.py robot2 --ros-args -r __ns:=/robot2 -p controller_id:=FollowPath
+    python3 ros2_follow_path.py --ros-args -r __ns:=/j100_0001 -p controller_id:=FollowPath
 
-It uses only those fields of FollowPath that every release since Humble has.
+It subscribes to `way` and `way/speed` there. It uses only those fields of FollowPath that every release since Humble
+has.
 """
 
 import argparse
@@ -33,7 +34,7 @@ class Follower(Node):
     """Nav2 gets each new path as a goal, which replaces the goal before. It never plans a path of its own."""
 
     def __init__(self, robot):
-        super().__init__(f"sightline_follower_{robot}")
+        super().__init__("sightline_follower")
         self.controller = self.declare_parameter("controller_id", "FollowPath").value
         self.goal_checker = self.declare_parameter("goal_checker_id", "").value
         self.nav2 = ActionClient(self, FollowPath, "follow_path")
@@ -44,8 +45,13 @@ class Follower(Node):
         self.due_s = None  # when the path is to be sent; None: Nav2 has it, or there is none
         self.number = 0  # of the goal that counts; Nav2 reports a replaced goal as aborted
         self.goals = {}  # those that Nav2 has not ended, by number; None until it has accepted them
-        self.create_subscription(Path, f"/{robot}/way", self.hear_path, 1)
-        self.create_subscription(Float64, f"/{robot}/way/speed", self.hear_speed, 1)
+
+        topics = {self.resolve_topic_name("way", only_expand=True)}
+        if robot:
+            topics.add(f"/{robot}/way")
+        for topic in topics:
+            self.create_subscription(Path, topic, self.hear_path, 1)
+            self.create_subscription(Float64, f"{topic}/speed", self.hear_speed, 1)
         self.create_timer(0.05, self.tick)
 
     def hear_speed(self, speed):
@@ -119,7 +125,9 @@ class Follower(Node):
 def main():
     """Follow until Ctrl-C or SIGTERM. Nav2 would drive on without this node, so its goal is cancelled first."""
     parser = argparse.ArgumentParser(description="Hands Sightline's paths to Nav2's action FollowPath.")
-    parser.add_argument("robot", help="its name in the scenario, such as robot2")
+    parser.add_argument(
+        "robot", nargs="?", help="also take the paths on /ROBOT/way, if the driver is not in Nav2's namespace"
+    )
     robot = parser.parse_args(remove_ros_args(sys.argv)[1:]).robot
     signals = []
     for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):

@@ -16,8 +16,10 @@ import pytest
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
 from agents.ros2.node import Ros2Node
+from agents.ros2.options import Ros2Options
 from agents.ros2.ros2_driver import Ros2Driver
 from agents.ros2.twists import CommandHeader, TwistPublisher
+from launcher.run.hosts.ros2.follower import call_follower
 from tests.places import ROOT
 from tests.rclpy_environment import PYTHON, needs_rclpy, seen_by_ros
 
@@ -42,7 +44,8 @@ def start(monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[..., subprocess.
     started = []
 
     def start(*command: Any, within: Sequence[str] = ()) -> subprocess.Popen[bytes]:
-        started.append(subprocess.Popen([*within, PYTHON, *command, "--ros-args", "-r", "__ns:=/robot2"]))
+        # Of several namespaces, the first counts.
+        started.append(subprocess.Popen([*within, PYTHON, *command, "--ros-args", "-r", "__ns:=/robot2"], cwd=ROOT))
         return started[-1]
 
     yield start
@@ -52,8 +55,8 @@ def start(monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[..., subprocess.
 
 
 class Odometry:
-    def __init__(self) -> None:
-        self.subscription = Ros2Node().subscription("/robot2/odom", "nav_msgs/Odometry")
+    def __init__(self, topic: str = "/robot2/odom") -> None:
+        self.subscription = Ros2Node().subscription(topic, "nav_msgs/Odometry")
         self.x_m = self.fastest_m_s = 0.0
 
     def speed_m_s(self) -> float:
@@ -109,6 +112,32 @@ def test_the_follower_keeps_the_speed_survives_an_abort_and_leaves_no_goal(start
         wait_for(lambda: odometry.speed_m_s() == 0.0)
         assert odometry.fastest_m_s == 0.7
         assert odometry.x_m < 20.0
+
+
+@pytest.mark.parametrize(
+    ("nav2_namespace", "options", "call"),
+    [
+        ("/j100_0001", {"namespace": "j100_0001"}, None),
+        ("/", {"namespace": ""}, None),
+        ("/lab/red", {"namespace": "lab/red", "command_topic": "/paths/red"}, None),
+        (
+            "/j100_0001",
+            {"namespace": "j100_0001"},
+            "examples/ros2_follow_path.py robot1 --ros-args -r __ns:=/j100_0001",
+        ),
+        ("/", {"odometry": "/odom"}, "examples/ros2_follow_path.py robot1 --ros-args -r __ns:=/"),
+    ],
+    ids=["serial number", "no namespace", "own topic", "with the robot's name", "driver in another namespace"],
+)
+def test_the_follower_gets_the_drivers_path_and_speed_in_any_namespace(start, nav2_namespace, options, call) -> None:
+    options = {"command": "path", **options}
+    start(STAND_INS, "controller_server", "--ros-args", "-r", f"__ns:={nav2_namespace}")
+    start(*(call or call_follower(Ros2Options("robot1", **options))).split())
+    odometry = Odometry(f"{nav2_namespace.rstrip('/')}/odom")
+
+    with contextlib.closing(Ros2Driver("robot1", **options)) as robot:
+        odometry.drive_beyond(robot, 0.5, 0.7)
+        assert odometry.fastest_m_s == 0.7
 
 
 def drives(robot: Ros2Driver) -> None:

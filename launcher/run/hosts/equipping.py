@@ -11,7 +11,7 @@ from launcher.run.hosts.host_folder import packages_to_install, write_host_folde
 from launcher.run.hosts.host_kernels import parts_of_host, take_kernels
 from launcher.run.hosts.places import address_of, are_routers
 from launcher.run.hosts.services.scripts import SERVICES, START, write_main_scripts, write_scripts
-from launcher.run.hosts.services.units import write_services
+from launcher.run.hosts.services.units import advise_on_nav2, write_services
 
 if TYPE_CHECKING:
     from agents.mission import Mission
@@ -38,9 +38,11 @@ def equip_hosts(
     floor = preparation.environment
     casting = preparation.casting
     kinds: set[str] = set()
+    robots_here = {robot.name for robot in mission.robots}
     for name, peers in write_host_folders(folder, file, mission, floor, casting.true_floor, casting.scenery).items():
         kinds.update(take_kernels(folder / name, parts_of_host(mission, floor, peers)))
-        services = ", ".join(write_services(folder / name, preparation, peers))
+        robots_here -= set(peers)
+        services = write_services(folder / name, preparation, peers)
         steps = write_scripts(folder / name, mission, peers)
         install = " and ".join(packages_to_install(mission, peers))
 
@@ -48,9 +50,13 @@ def equip_hosts(
         todo += f"install {install} there as it is here, " if install else ""
         tell(f"{folder / name}: {todo}and run there: sh {name}/{START}")
         tell(f"  That {steps}: sightline join {name} {' '.join(peers)}")
-        tell(f"  To start {services} at each boot, run there: sh {name}/{SERVICES}/install.sh")
+        tell(f"  To start {', '.join(services)} at each boot, run there: sh {name}/{SERVICES}/install.sh")
+        for advice in advise_on_nav2(preparation, peers, services):
+            tell(f"  {advice}")
         if are_routers(mission, peers):
             tell(f"  To install only what a router needs, run there first: sh {name}/{SERVICES}/software.sh SOURCE")
+    for advice in advise_on_nav2(preparation, robots_here):
+        tell(advice)
     if kinds:
         tell(f"The folders hold kernels for {' and '.join(sorted(kinds))}. A host of another kind compiles once.")
 

@@ -15,6 +15,7 @@ from agents.ros2.locating.locator import ESTIMATE
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.twists import TWIST, TWIST_STAMPED
 from launcher.run.hosts.finding import Finding
+from launcher.run.hosts.ros2.follower import call_follower
 from launcher.run.hosts.ros2.survey import BATTERY, ODOMETRY, SCAN, RobotSetup, RobotSurvey, Traffic, listed, wrong
 
 ODOMETRY_HZ: Final = 8.0
@@ -81,7 +82,7 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
     fitting = [one for one in subscriptions if one.kind in kinds]
 
     if not subscriptions:
-        start = "start examples/ros2_follow_path.py beside Nav2" if PATH in kinds else "start the robot's base"
+        start = f"start `python3 {call_follower(options)}` beside Nav2" if PATH in kinds else "start the robot's base"
         offer = offer_topics(survey, "command_topic", kinds, publishes=False)
         yield Finding(name, f"no node subscribes to {topic}", f"{start}, or {offer}" if offer else start)
     elif not fitting:

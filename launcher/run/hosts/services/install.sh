@@ -31,7 +31,8 @@ done | sudo tee /etc/default/sightline >/dev/null
 # A service that names an unknown group does not start. Arch calls the group of the serial ports uucp.
 serial=$(getent group dialout uucp | sed -n '1s/:.*//p')
 
-for unit in sightline sightline-awake sightline-base sightline-router sightline-watchdog sightline-scan sightline-localiser; do
+for unit in sightline sightline-awake sightline-base sightline-router sightline-watchdog sightline-scan \
+    sightline-localiser sightline-follower; do
     installed=/etc/systemd/system/$unit.service
     if [ -f "$services/$unit.service" ]; then
         sed "s/^User=.*/User=$(id -u)/; s/=dialout\$/=$serial/" "$services/$unit.service" |

@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 import re
 import shutil
-from collections.abc import Sequence
+from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -18,6 +18,7 @@ from agents.ros2.options import Ros2Options
 from launcher.describe.scenario_file.robot_tables import ROS_2
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_map
 from launcher.describe.starter.example_files import EXAMPLES
+from launcher.run.hosts.ros2.follower import FOLLOWER_FILE, call_follower
 from launcher.run.hosts.services.localiser import LAUNCH_FILE, locate_frames, write_localiser, write_localiser_map
 from launcher.run.hosts.services.scripts import INHIBIT_SLEEP, SERVICES, copy_packaged
 
@@ -27,6 +28,8 @@ if TYPE_CHECKING:
 _LOCALISER: Final = "sightline-localiser"
 """Name of the localiser's service. The service never restarts by itself, because the localiser assumes that the robot
 is at its start."""
+
+_FOLLOWER: Final = "sightline-follower"
 
 _THERE: Final = f"${{SIGHTLINE_FOLDER}}/{SERVICES}"
 
@@ -90,9 +93,7 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
         ScenarioFault: the files cannot be written, or a frame's name cannot be used in a service.
     """
     folder = home / SERVICES
-    drivers = preparation.mission.drivers
-    robots = [one.name for one in preparation.mission.robots if one.name in peers and one.name in drivers]
-    in_ros = [Ros2Options(name, **drivers[name].options) for name in robots if drivers[name].driver in ROS_2]
+    in_ros = _find_ros_robots(preparation, peers)
     commands = {"sightline": f"${{SIGHTLINE}} join ${{SIGHTLINE_FOLDER}} {' '.join(peers)}"}
     rights = {"sightline": _rights(preparation, peers)}
 
@@ -111,6 +112,36 @@ def write_services(home: Path, preparation: Preparation, peers: Sequence[str]) -
     except OSError as problem:
         raise ScenarioFault(f"{folder} cannot be written ({problem.strerror}); make room there") from problem
     return [*commands, "sightline-awake"]
+
+
+def advise_on_nav2(preparation: Preparation, peers: Collection[str], services: Collection[str] = ()) -> Iterator[str]:
+    """Yield sentences on what the robots of one host need of their own Nav2, and on a service that may double it.
+
+    Args:
+        preparation: the prepared scenario.
+        peers: the peers that run on that host.
+        services: the names of that host's services.
+    """
+    for options in _find_ros_robots(preparation, peers):
+        if _LOCALISER in services:
+            yield (
+                f"{_LOCALISER} starts a map server and AMCL. If {options.name} runs its own, give it the option "
+                'localisation = "amcl_pose", and prepare again.'
+            )
+        if options.command == "path":
+            yield (
+                f"{options.name} drives by your Nav2. Start that with the settings in examples/nav2_pursuit.yaml, "
+                "which `sightline examples examples` writes."
+            )
+            start = f"Unless {_FOLLOWER} runs, start" if _FOLLOWER in services else "Start"
+            yield f"{start} beside it: python3 {call_follower(options)}"
+
+
+def _find_ros_robots(preparation: Preparation, peers: Collection[str]) -> list[Ros2Options]:
+    """The options of those peers that are robots with the ROS 2 driver."""
+    drivers = preparation.mission.drivers
+    robots = [one.name for one in preparation.mission.robots if one.name in peers and one.name in drivers]
+    return [Ros2Options(name, **drivers[name].options) for name in robots if drivers[name].driver in ROS_2]
 
 
 def _rights(preparation: Preparation, peers: Sequence[str]) -> str:
@@ -145,6 +176,10 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
         shutil.copyfile(EXAMPLES / "ros2_watchdog.py", folder / "ros2_watchdog.py")
         arguments = f"-p timeout_s:={options.command_timeout_s:.2f} -r __ns:={options.prefix or '/'}"
         commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {arguments}"
+
+    if options.command == "path":
+        shutil.copyfile(EXAMPLES / FOLLOWER_FILE, folder / FOLLOWER_FILE)
+        commands[_FOLLOWER] = f"/usr/bin/python3 {call_follower(options, _THERE)}"
 
     if options.cloud:
         _check_frames(preparation, options, "base_frame")

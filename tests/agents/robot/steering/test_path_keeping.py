@@ -2,12 +2,14 @@
 
 import numpy as np
 import pytest
+import yaml
 
+from agents.hardware.profiles import PROFILES
 from agents.robot.perception.stray_check import StrayCheck
 from agents.robot.steering.handed_path import HandedPath
 from planning.guard.limits import CRAWL_M_S
 from planning.space import ONE_FLOOR
-from tests.agents.robot.steering.pure_pursuit import PurePursuit
+from tests.agents.robot.steering.pure_pursuit import SETTINGS, PurePursuit
 from tests.campaigns.pursuit import DEFAULTS, run_errands
 from tests.missions import steered_body
 from tests.planning.guard.scenes import MISSION
@@ -65,3 +67,10 @@ def test_pure_pursuit_with_the_manuals_settings_is_not_slowed_and_hits_nothing()
 def test_a_controller_that_cuts_corners_is_named_once():
     outcome = run_errands(DEFAULTS._replace(lookahead_dist=1.5), "jackal", 0, 30.0)
     assert outcome.off_m > 0.1 and sum("has left its path" in text for text in outcome.warnings) == 1
+
+
+def test_the_manuals_smoother_lets_a_jackal_brake_as_the_guard_assumes():
+    smoother = yaml.safe_load(SETTINGS.read_text(encoding="utf-8"))["velocity_smoother"]["ros__parameters"]
+    jackal = PROFILES["jackal"]
+    assert smoother["max_accel"] == [jackal.deceleration_m_s2, 0.0, jackal.turning_rad_s2]
+    assert smoother["max_decel"] == [-jackal.deceleration_m_s2, 0.0, -jackal.turning_rad_s2]

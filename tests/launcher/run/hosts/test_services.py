@@ -21,6 +21,8 @@ from tests.launcher.describe.starter.test_places import offices
 from tests.launcher.describe.starter.test_profiles import read
 from tests.places import ROOT
 
+HALL = '{"units": "metres", "outer": [[0, 0], [10, 0], [10, 6], [0, 6]], "holes": []}'
+
 SCENARIO = """
 map = "hall.json"
 [base]
@@ -43,6 +45,24 @@ address = "127.0.0.1"
 hosts = { robot1 = "127.0.0.2", robot2 = "127.0.0.3", robot3 = "127.0.0.4" }
 """
 
+WITH_NAV2 = """
+map = "hall.json"
+base = { position = [1.0, 1.0] }
+agent = { start = [8.0, 3.0] }
+[robots]
+starts = [[2.5, 3.0], [4.5, 1.5], [4.5, 4.5]]
+profile = "jackal"
+driver = "ros2"
+options = { command = "path", zenoh_router = "tcp/127.0.0.1:7447" }
+robot1.options = { namespace = "j100_0001" }
+robot2.options = { namespace = "j100_0002", localisation = "amcl_pose" }
+robot3.options = { namespace = "j100_0003" }
+[network]
+keys = "keys"
+address = "127.0.0.1"
+hosts = { robot1 = "127.0.0.2", robot2 = "127.0.0.3" }
+"""
+
 SUDO = """#!/bin/sh
 if [ "$1" = tee ]; then cat > "$HOME/${2##*/}"; else echo "$@" >> "$HOME/calls"; fi
 """
@@ -51,7 +71,7 @@ if [ "$1" = tee ]; then cat > "$HOME/${2##*/}"; else echo "$@" >> "$HOME/calls";
 @pytest.fixture(scope="module")
 def prepared(tmp_path_factory):
     folder = tmp_path_factory.mktemp("services")
-    (folder / "hall.json").write_text('{"units": "metres", "outer": [[0, 0], [10, 0], [10, 6], [0, 6]], "holes": []}')
+    (folder / "hall.json").write_text(HALL)
     (file := folder / "trial.toml").write_text(SCENARIO)
     result = CliRunner().invoke(app, ["prepare", str(file), str(folder / "for $my robots")])
     assert result.exit_code == 0, result.output
@@ -100,6 +120,27 @@ def test_each_host_starts_what_its_robot_lacks(prepared):
 def test_only_ros_nodes_wait_for_the_network(prepared):
     for unit in prepared.glob("*/services/*.service"):
         assert ("network-online" in unit.read_text()) == (unit.stem not in ("sightline", "sightline-awake"))
+
+
+@pytest.mark.long
+def test_prepare_starts_the_follower_or_says_how_and_leaves_a_robot_its_own_amcl(tmp_path):
+    (tmp_path / "hall.json").write_text(HALL)
+    (tmp_path / "nav2.toml").write_text(WITH_NAV2)
+
+    result = CliRunner().invoke(app, ["prepare", str(tmp_path / "nav2.toml"), str(tmp_path)])
+
+    assert result.exit_code == 0, result.output
+    services = tmp_path / "robot1" / "services"
+    unit = (services / "sightline-follower.service").read_text()
+    assert "/services/ros2_follow_path.py --ros-args -r __ns:=/j100_0001\n" in unit
+    assert (services / "ros2_follow_path.py").read_text() == (ROOT / "examples" / "ros2_follow_path.py").read_text()
+    assert install(tmp_path / "robot1", tmp_path).returncode == 0
+    assert "systemctl enable sightline-follower\n" in (tmp_path / "calls").read_text()
+    assert "\nStart beside it: python3 examples/ros2_follow_path.py --ros-args -r __ns:=/j100_0003\n" in result.output
+
+    assert [file.parts[-3] for file in tmp_path.glob("*/services/sightline-localiser.service")] == ["robot1"]
+    assert 'If robot1 runs its own, give it the option localisation = "amcl_pose"' in result.output
+    assert result.output.count("runs its own") == 1
 
 
 def equip_go2(home, **options):
