@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import ast
 import re
 import subprocess
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
@@ -14,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from tests.places import ROOT
+from tests.source_files import imports, sources
 
 PACKAGES = ("maps", "planning", "estimation", "protocol", "agents", "launcher")
 
@@ -273,26 +273,6 @@ LAYER_USERS = [
 
 
 @cache
-def imports(file: str) -> list[tuple[int, str, bool]]:
-    """Line and full name of every import, however deep it stands, and whether it is for the type checker alone."""
-    tree = ast.parse((ROOT / file).read_text(encoding="utf-8"))
-    for_types = {
-        inner
-        for node in ast.walk(tree)
-        if isinstance(node, ast.If) and ast.unparse(node.test) == "TYPE_CHECKING"
-        for inner in ast.walk(node)
-    }
-    found = []
-    for node in ast.walk(tree):
-        if isinstance(node, ast.Import):
-            found += [(node.lineno, alias.name, node in for_types) for alias in node.names]
-        elif isinstance(node, ast.ImportFrom):
-            assert node.level == 0, f"{file}:{node.lineno}: write imports in full"
-            found += [(node.lineno, f"{node.module}.{alias.name}", node in for_types) for alias in node.names]
-    return found
-
-
-@cache
 def folder_of(name: str) -> str:
     """The folder that a module, or a name in one, lives in."""
     return folder_at(name.split(".")[:-1] or [name])
@@ -302,14 +282,6 @@ def folder_at(parts: Sequence[str]) -> str:
     """The folder of the table that has a path. A wing without an entry has its folders listed instead."""
     depth = 3 if parts[0] == "launcher" and "/".join(parts[:2]) not in MAY_USE else 2
     return "/".join(next(parts[:end] for end in range(depth, 0, -1) if ROOT.joinpath(*parts[:end]).is_dir()))
-
-
-def sources(*places: str) -> Iterator[str]:
-    """Source files below these folders, or these files."""
-    for place in places:
-        path = ROOT / place
-        for file in sorted(path.rglob("*.py")) if path.is_dir() else [path]:
-            yield file.relative_to(ROOT).as_posix()
 
 
 def allows(folder: str, other: str) -> bool:
@@ -387,6 +359,13 @@ def test_no_files_import_each_other_in_a_circle() -> None:
         TopologicalSorter(needs).prepare()
     except CycleError as found:
         pytest.fail(f"each imports the next: {', '.join(reversed(found.args[1]))}; move what they share below them")
+
+
+@pytest.mark.long
+def test_tests_share_code_only_through_modules_that_are_no_tests() -> None:
+    for file in sources("tests"):
+        for line, name, _ in imports(file):
+            assert not re.match(r"tests\b.*\.test_", name), f"{file}:{line}: move {name} to a module that is no test"
 
 
 def test_the_guard_knows_no_pilot_planner_election_or_storey() -> None:

@@ -16,26 +16,8 @@ from launcher.review.judging.text.figure_text import tell_figures
 from launcher.run.live.observer import TeamView
 from launcher.watch.tak.events import describe_status
 from protocol.messages import MeasuredLink
+from tests.step_scenarios import CORRIDOR
 from tests.terminal_text import rows_of
-
-CORRIDOR = """
-map = "office"
-duration_s = 16
-base.position = [1.5, 14.6]
-routers.hall.position = [14.0, 14.6]
-routers.spare.carried_by = "agent"
-radio = { model = "path-loss", links = "radio", shadowing_db = 0 }
-faults = [{ at_s = 11, kind = "kill", who = "hall" }]
-ranging.kit = false
-[agent]
-start = [3.0, 14.6]
-behaviour = "script"
-goals = [[13.0, 14.6]]
-speed_m_s = 1.5
-start_after_s = 1
-says = [{ at_s = 10, text = "Help", mayday = true }]
-"""
-"""The person walks in plain sight from the base station to a router, which then dies."""
 
 AT_HALL = r"Position unknown\. Nearest by signal: hall \(-\d+ dBm\), which stands in North corridor\."
 

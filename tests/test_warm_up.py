@@ -253,7 +253,7 @@ from estimation.warm_up import TARGET, _tight_set
 from launcher import kernels
 from launcher.simulate.virtual_team import simulate
 from maps.compilation.kernel_cache import observers
-from tests.agents.leader.foresight.test_foresight import BENDS, MISSION
+from tests.agents.leader.foresight.bends import BENDS, MISSION
 
 kernels.load(kernels.parts_for("points", announces={announces}, own_policy=True, stages={motion!r} == "stages"))
 observers.append(print)

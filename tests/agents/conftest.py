@@ -9,6 +9,7 @@ from numpy.typing import ArrayLike, NDArray
 from agents.mission import Mission
 from planning.environment import Environment
 from tests import missions
+from tests.agents.peer.scripted_sensors import answers as answers
 
 
 class StraightRoutes:

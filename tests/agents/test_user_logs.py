@@ -25,7 +25,7 @@ from launcher.review.judging.recorded_simulation import record_simulation
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.agents.reporting.recording import synthetic_mission as synthetic
-from tests.agents.reporting.recording.test_recorder import rows
+from tests.agents.reporting.recording.recorded_rows import rows
 from tests.places import ROOT
 
 POLICY = """\

@@ -29,7 +29,7 @@ from launcher.watch.console.recorded_film import RecordedFilm
 from launcher.watch.tak.events import describe_status, uid_of
 from protocol.buses.bus import Received
 from protocol.messages import EstimateReport, decode
-from tests.agents.reporting.recording.test_recorder import rows
+from tests.agents.reporting.recording.recorded_rows import rows
 from tests.terminal_text import rows_of
 
 SCENARIOS = Path(launcher.__file__).parent / "scenarios"

@@ -45,8 +45,9 @@ from tests.further import further, further_but
 from tests.hostile.floors import Floor
 from tests.hostile.mutants import mutated
 from tests.hostile.pilot import HostilePilot
-from tests.launcher.review.judging.safety import test_right_of_way
-from tests.launcher.review.trace import test_deadlocks
+from tests.launcher.review.judging.safety.ramming import HALL as RAMMING_HALL
+from tests.launcher.review.judging.safety.ramming import ramming_trace
+from tests.launcher.review.trace.waiting_robots import HALL, behind, trace_of
 from tests.missions import make_mission
 
 MISSIONS = 10
@@ -170,10 +171,8 @@ def test_a_steered_mission_fails_on_a_touch_of_a_wall(monkeypatch: pytest.Monkey
 
 
 def test_a_ring_and_a_passer_by_who_is_driven_into_break_rules() -> None:
-    (ring,) = judge_conduct(
-        test_deadlocks.trace_of(test_deadlocks.behind(2), test_deadlocks.behind(1)), test_deadlocks.HALL
-    )
-    (touch,) = judge_conduct(test_right_of_way.ramming_trace(), test_right_of_way.HALL)
+    (ring,) = judge_conduct(trace_of(behind(2), behind(1)), HALL)
+    (touch,) = judge_conduct(ramming_trace(), RAMMING_HALL)
     assert (ring.rule, touch.rule) == (
         "robots do not wait for each other in a ring",
         "no robot drives into a passer-by",

@@ -11,17 +11,16 @@ from itertools import pairwise
 from pathlib import Path
 
 import pytest
-from typer.testing import CliRunner, Result
 
 import maps
 from agents.leader.planner.result import PlanResult
 from agents.leader.planner.team_planner import TeamPlanner
 from agents.policies.request import PlanRequest
-from launcher.cli import app
 from launcher.review.judging.safety.contacts import Overlap
 from planning.environment import Environment
 from planning.map_files.text_file import MOST_CORNERS
 from tests.further import further
+from tests.launcher.command_line import refusal, sightline
 from tests.places import ROOT
 
 SQUARE = {"type": "Polygon", "coordinates": [[[-5, -5], [5, -5], [5, 5], [-5, 5], [-5, -5]]]}
@@ -36,19 +35,6 @@ start = [8.0, 10.0]
 [robots]
 count = 4
 """
-
-
-def sightline(*arguments: str) -> Result:
-    return CliRunner().invoke(app, list(arguments))
-
-
-def refusal(*arguments: str) -> str:
-    """The one sentence with which a command refuses."""
-    result = sightline(*arguments)
-    assert result.exit_code == 2, (result.output, result.exception)
-    assert result.stderr.startswith("sightline: ")
-    assert result.stderr.count("\n") == 1
-    return result.stderr.strip()
 
 
 @pytest.fixture

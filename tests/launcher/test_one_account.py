@@ -5,7 +5,7 @@ import shutil
 import pytest
 
 from tests.campaigns.views import SCENARIOS, compare, watch
-from tests.test_steps import ROUTERS_ALONE
+from tests.step_scenarios import ROUTERS_ALONE
 
 FAULTS = """
 [[faults]]

@@ -13,9 +13,9 @@ import msgspec
 import pytest
 
 from launcher.review.judging.storage.recordings import stream_records
-from tests.launcher.test_cli import refusal, sightline
+from tests.launcher.command_line import refusal, sightline
+from tests.launcher.person_words import OF_PERSONS
 
-OF_PERSONS = re.compile(r".{0,40}(?:person|phone|walk|\branging|\branges?\b|\bthey are).{0,40}", re.IGNORECASE)
 HALL = {"outer": [[0, 0], [5, 0], [5, 3], [5.4, 3], [5.4, 0], [10, 0], [10, 6], [0, 6]]}
 BEHIND_A_WALL = """
 map = "hall.json"

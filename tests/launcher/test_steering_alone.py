@@ -9,11 +9,11 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.reference import page
 from launcher.review.judging.report import measure
 from launcher.review.judging.text.figure_text import tell_figures
-from tests.launcher.review.judging.figures.test_holding import advised
-from tests.launcher.review.judging.figures.test_setbacks import team
-from tests.launcher.review.judging.safety.test_right_of_way import HALL
-from tests.launcher.review.judging.test_report import judge
-from tests.launcher.review.trace.test_deadlocks import behind, trace_of
+from tests.launcher.review.judging.figures.advised_traces import advised
+from tests.launcher.review.judging.figures.setback_traces import team
+from tests.launcher.review.judging.made_traces import judge
+from tests.launcher.review.judging.safety.ramming import HALL
+from tests.launcher.review.trace.waiting_robots import behind, trace_of
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*some positions on this map need")
 

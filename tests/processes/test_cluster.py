@@ -16,7 +16,7 @@ from agents.core.scenario_modules import OUR_PACKAGES
 from tests.figures.live_runs import SIGHTLINE
 from tests.figures.trees import environment_of
 from tests.places import ROOT
-from tests.processes.test_run import ROOMS, wait_for
+from tests.processes.live_run import ROOMS, wait_for
 
 pytest.importorskip("distributed")
 pytestmark = [pytest.mark.processes, pytest.mark.long, pytest.mark.timeout(900)]

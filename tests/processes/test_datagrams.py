@@ -18,7 +18,7 @@ from protocol.buses import datagrams, send_queue
 from protocol.buses.datagrams import Datagrams
 from protocol.buses.zenoh_settings import BusUnavailable, dial_for_datagrams, free_endpoints
 from tests.campaigns import listeners
-from tests.processes.test_protected_bus import wait_for
+from tests.processes.keyed_team import wait_for
 
 pytestmark = pytest.mark.processes
 

@@ -10,7 +10,7 @@ import sys
 import pytest
 
 from tests.campaigns.healing import CHAIN, RING, STANDS, WHEELS
-from tests.processes.test_run import PATIENCE_S, SIGHTLINE, Run, processes_of, wait_for
+from tests.processes.live_run import PATIENCE_S, SIGHTLINE, Run, processes_of, wait_for
 
 pytestmark = [
     pytest.mark.alone,

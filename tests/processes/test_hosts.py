@@ -29,8 +29,8 @@ from planning.environment import Environment
 from protocol.carrying.notices import digest_of
 from tests.launcher.run.hosts.router_environment import make_router_environment
 from tests.places import ROOT
+from tests.processes.live_run import IN_SIGHT, ROOMS, SCENARIO, SIGHTLINE, processes_of, wait_for
 from tests.processes.namespaces import HostNetwork, NoNamespaces
-from tests.processes.test_run import IN_SIGHT, ROOMS, SCENARIO, SIGHTLINE, processes_of, wait_for
 
 pytestmark = [pytest.mark.processes, pytest.mark.timeout(400)]
 

@@ -10,7 +10,7 @@ import zenoh
 from protocol.buses import zenoh_bus
 from protocol.buses.bus import Received
 from protocol.buses.zenoh_settings import free_endpoints, open_session
-from tests.processes.test_zenoh_bus import TEAM, join
+from tests.processes.listening_sessions import TEAM, join
 
 pytestmark = pytest.mark.processes
 

@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from tests.agents.estimators import hostile_policies
-from tests.agents.reporting.recording.test_recorder import rows
+from tests.agents.reporting.recording.recorded_rows import rows
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.trees import environment_of
 from tests.places import ROOT

@@ -9,7 +9,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from pathlib import Path
@@ -35,37 +35,21 @@ from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
 from protocol.buses.zenoh_settings import open_session
 from protocol.credentials.holders import LAUNCHER
 from protocol.credentials.identity import Identity
-from protocol.credentials.key_folder import KeyFolder
 from protocol.messages import Envelope, Goal, GoalReply, Instruction, OperatorOrder, OrderReply, decode, encode, kind_of
 from protocol.relaying.memory import SeenParcels
 from tests.missions import make_mission
 from tests.places import ROOT
+from tests.processes.keyed_team import keys_in, wait_for
 
 pytestmark = pytest.mark.processes
 
 TEAM = "office"
-PATIENCE_S = 20.0
 
 
 @pytest.fixture
 def stack() -> Iterator[ExitStack]:
     with ExitStack() as stack:
         yield stack
-
-
-def wait_for(holds: Callable[[], object], what: object) -> None:
-    until_s = time.monotonic() + PATIENCE_S
-    while not holds():
-        assert time.monotonic() < until_s, what
-        time.sleep(0.01)
-
-
-def keys_in(path: Path, *names: str, days: float = 1.0) -> KeyFolder:
-    folder = KeyFolder(path)
-    folder.create()
-    for name in names:
-        folder.add(name, days)
-    return folder
 
 
 @pytest.mark.parametrize("scheme", ["udp", "tcp"])

@@ -7,19 +7,17 @@ out as in rmw_zenoh's docs/design.md.
 from __future__ import annotations
 
 import contextlib
-import json
 import re
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import numpy as np
 import pytest
 import zenoh
 import zenoh.ext
-from rosbags.typesys import Stores, get_typestore
 
 from agents.driver import Battery, Pose
 from agents.ros2.messages import message
@@ -28,34 +26,13 @@ from agents.ros2.ros2_driver import Ros2Driver
 from agents.ros2.transport import open_node
 from protocol.buses.zenoh_settings import free_endpoints
 from tests.places import ROOT
+from tests.processes.rmw_zenoh_robot import HUMBLE, ODOMETRY, ROS, announce, odometry, open_router, typed, wait_for
 
 pytestmark = pytest.mark.processes
 
-ROS = get_typestore(Stores.ROS2_KILTED)
-HUMBLE = "TypeHashNotSupported"
-ODOMETRY = "nav_msgs/msg/Odometry"
 STAMPED = "geometry_msgs/msg/TwistStamped"
 FLOAT = "std_msgs/msg/Float64"
 STAMPED_HASH = "RIHS01_5f0fcd4f81d5d06ad9b4c4c63e3ea51b82d6ae4d0558f1d475229b1121db6f64"  # as rosidl of Kilted has it
-
-
-def wait_for(condition: Callable[[], Any]) -> Any:
-    deadline_s = time.monotonic() + 45.0
-    while not (met := condition()):
-        assert time.monotonic() < deadline_s
-        time.sleep(0.02)
-    return met
-
-
-def open_router(endpoint: str) -> Any:
-    """The robot's nodes share the session of its router."""
-    settings = {
-        "mode": "router",
-        "listen": {"endpoints": [endpoint]},
-        "scouting": {"multicast": {"enabled": False}, "gossip": {"enabled": False}},
-        "transport": {"shared_memory": {"enabled": False}},
-    }
-    return zenoh.open(zenoh.Config.from_json5(json.dumps(settings)))
 
 
 @pytest.fixture
@@ -67,32 +44,6 @@ def endpoint() -> str:
 def router(endpoint: str) -> Iterator[Any]:
     with open_router(endpoint) as session:
         yield session
-
-
-def typed(kind: str, hashed: str = "") -> str:
-    return f"{kind.replace('/msg/', '::msg::dds_::')}_/{hashed or ROS.hash_rihs01(kind)}"
-
-
-def announce(router: Any, role: str, topic: str, kind: str, hashed: str = "") -> Any:
-    token = f"@ros2_lv/7/{router.info.zid()}/0/10/{role}/%/%/base/{topic}/{typed(kind, hashed)}/::,10:,:,:,,"
-    return router.liveliness().declare_token(token)
-
-
-def odometry(x_m: float) -> bytes:
-    def make(name: str, *values: Any) -> Any:
-        return ROS.types[name.replace("/", "/msg/")](*values)
-
-    still = make("geometry_msgs/Vector3", 0.0, 0.0, 0.0)
-    turned = make("geometry_msgs/Quaternion", 0.0, 0.0, 0.0, 1.0)
-    pose = make("geometry_msgs/Pose", make("geometry_msgs/Point", x_m, 4.0, 0.0), turned)
-    said = make(
-        "nav_msgs/Odometry",
-        make("std_msgs/Header", make("builtin_interfaces/Time", 1234, 0), "map"),
-        "base_footprint",
-        make("geometry_msgs/PoseWithCovariance", pose, np.zeros(36)),
-        make("geometry_msgs/TwistWithCovariance", make("geometry_msgs/Twist", still, still), np.zeros(36)),
-    )
-    return bytes(ROS.serialize_cdr(said, ODOMETRY))
 
 
 def drive_once(router: Any, robot: Ros2Driver, x_m: float, hashed: str = "") -> list[Any]:

@@ -16,9 +16,9 @@ from agents.ros2.messages import message
 from agents.ros2.ros2_driver import Ros2Driver
 from agents.ros2.transport import open_node
 from protocol.buses.zenoh_settings import free_endpoints
-from tests.agents.ros2.locating.test_transforms import said
+from tests.agents.ros2.locating.transform_messages import said
 from tests.places import ROOT
-from tests.processes.test_rmw_zenoh import open_router, wait_for
+from tests.processes.rmw_zenoh_robot import open_router, wait_for
 
 pytestmark = pytest.mark.processes
 

@@ -34,8 +34,8 @@ from protocol.buses.zenoh_settings import free_endpoints
 from protocol.messages import Envelope, decode
 from tests.agents.ros2.virtual_turtlebot import TURTLEBOT
 from tests.places import ROOT
+from tests.processes.rmw_zenoh_robot import open_router
 from tests.processes.stock_senses import ROOMS, Senses
-from tests.processes.test_rmw_zenoh import open_router
 from tests.rclpy_environment import PYTHON, needs_rclpy, seen_by_ros
 
 pytestmark = pytest.mark.processes

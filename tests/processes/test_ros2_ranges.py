@@ -17,8 +17,8 @@ from agents.ros2.ranging.topics import RANGE
 from agents.ros2.ros2_driver import Ros2Driver
 from agents.ros2.transport import open_node
 from protocol.buses.zenoh_settings import free_endpoints
-from tests.agents.ros2.test_ranging import ROS, SHOWN, UWB, frame, ranged
-from tests.processes.test_rmw_zenoh import HUMBLE, announce, odometry, open_router, typed, wait_for
+from tests.agents.ros2.range_messages import ROS, SHOWN, UWB, frame, ranged
+from tests.processes.rmw_zenoh_robot import HUMBLE, announce, odometry, open_router, typed, wait_for
 
 pytestmark = pytest.mark.processes
 

@@ -12,13 +12,12 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import chdir, closing
-from dataclasses import dataclass
 from pathlib import Path
 from statistics import fmean
 from typing import Any
 
 import pytest
-from typer.testing import CliRunner, Result
+from typer.testing import CliRunner
 from websockets.sync.client import connect
 
 from launcher.cli import app
@@ -26,14 +25,12 @@ from launcher.run.live.fork_server import NAME as FORKS
 from launcher.run.live.radio_process import NAME as RADIO
 from launcher.run.live.supervisor import TERMINATE_S
 from tests.places import ROOT
+from tests.processes.live_run import IN_SIGHT, PATIENCE_S, ROOMS, SCENARIO, SIGHTLINE, Run, processes_of, wait_for
 from tests.processes.manual_programs import read_commands, read_programs
 
 pytestmark = [pytest.mark.processes, pytest.mark.skipif(sys.platform != "linux", reason="looks for processes in /proc")]
 
-SIGHTLINE = Path(sys.executable).with_name("sightline")
 EXAMPLE = ROOT / "examples" / "watch_and_send_goal.py"
-PATIENCE_S = 45.0
-"""How long a test waits for what has to come; generous, since nothing is measured by it."""
 
 LAUNCH, KILL = read_commands("README.md", "Launch a team")
 """The run follows the README, but with a small scenario in place of ``office``."""
@@ -41,26 +38,6 @@ LAUNCH, KILL = read_commands("README.md", "Launch a team")
 REVIEW, REPORT = read_commands("README.md", "Review it in rerun")
 ((SCRIPT, MISSION),) = read_commands("README.md", "Subscribe from your own program", program="python")
 
-ROOMS = """{"name": "two rooms", "units": "metres", "holes": [], "outer": [
-    [0, 0], [8, 0], [8, 2.5], [9, 2.5], [9, 0], [17, 0], [17, 6], [9, 6], [9, 3.5], [8, 3.5], [8, 6], [0, 6]]}"""
-SCENARIO = """
-map = "rooms.json"
-duration_s = 300
-[base]
-position = [1.0, 1.0]
-[agent]
-start = [3, 3]
-behaviour = "goals"
-speed_m_s = 1.5
-[robots]
-count = 2
-speed_m_s = 2.0
-"""
-
-IN_SIGHT = """
-[radio]
-model = "sight"
-"""
 
 DRIVEN = """
 [robots.robot2]
@@ -68,61 +45,6 @@ driver = "two_wheels:TwoWheels"
 options = { wheel_m_s = 2.4 }
 """
 """Somebody else's driver moves one of the robots. It is beside the scenario."""
-
-
-def processes_of(folder: Path) -> dict[str, int]:
-    """Peers of the run in a folder that have a process, and its id; the process that forks them again, too."""
-    found = {}
-    for entry in Path("/proc").iterdir():
-        if entry.name.isdigit():
-            try:
-                name = (entry / "comm").read_text().strip()
-                working = (entry / "cwd").readlink()
-            except OSError:
-                continue
-            if working == folder and name != "sightline":
-                found[name] = int(entry.name)
-    return found
-
-
-def wait_for(condition: Callable[[], object], what: str, patience_s: float = PATIENCE_S) -> None:
-    deadline = time.monotonic() + patience_s
-    while not condition():
-        assert time.monotonic() < deadline, f"waited {patience_s:g} s for {what}"
-        time.sleep(0.05)
-
-
-@dataclass
-class Run:
-    """A ``sightline run`` in a folder of its own."""
-
-    folder: Path
-    launcher: subprocess.Popen[bytes]
-
-    @property
-    def output(self) -> str:
-        return (self.folder / "output.txt").read_text()
-
-    @property
-    def files(self) -> Path:
-        return self.folder / "runs" / "trial"
-
-    def says(self, text: str) -> None:
-        def said() -> bool:
-            assert self.launcher.poll() is None or text in self.output, self.output
-            return text in self.output
-
-        wait_for(said, f"'{text}' in the output:\n{self.output}")
-
-    def sightline(self, *arguments: str) -> subprocess.CompletedProcess[str]:
-        return subprocess.run(
-            [SIGHTLINE, *arguments], cwd=self.folder, capture_output=True, text=True, timeout=PATIENCE_S, check=False
-        )
-
-    def sightline_here(self, *arguments: str) -> Result:
-        """The same in this process, which has imported everything."""
-        with chdir(self.folder):
-            return CliRunner().invoke(app, arguments)
 
 
 @pytest.fixture

@@ -18,8 +18,8 @@ from tests.agents.ros2.stand_ins import EXAMPLE
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.trees import environment_of
 from tests.places import ROOT
-from tests.processes.test_rmw_zenoh import open_router
-from tests.processes.test_run import ROOMS, wait_for
+from tests.processes.live_run import ROOMS, wait_for
+from tests.processes.rmw_zenoh_robot import open_router
 
 pytestmark = [pytest.mark.processes, pytest.mark.long]
 

@@ -9,7 +9,7 @@ import pytest
 from tests.figures.live_runs import SIGHTLINE, started
 from tests.figures.trees import environment_of
 from tests.places import ROOT
-from tests.processes.test_run import ROOMS, SCENARIO, wait_for
+from tests.processes.live_run import ROOMS, SCENARIO, wait_for
 
 pytestmark = [pytest.mark.processes, pytest.mark.long]
 

@@ -20,7 +20,7 @@ from protocol.buses.bus import BusEvent, Received
 from protocol.buses.zenoh_bus import ZenohBus
 from protocol.keys import parse
 from tests.further import further
-from tests.processes.test_run import PATIENCE_S, SIGHTLINE, Run, processes_of, wait_for
+from tests.processes.live_run import PATIENCE_S, SIGHTLINE, Run, processes_of, wait_for
 
 pytestmark = [
     pytest.mark.alone,

@@ -18,9 +18,9 @@ from protocol.buses.bus import Received
 from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
 from protocol.keys import Address
 from tests.places import ROOT
+from tests.processes.keyed_team import wait_for
 from tests.processes.manual_programs import read_programs
-from tests.processes.test_passing_on import NAMES, Peer, row, text  # noqa: F401 - row is a fixture
-from tests.processes.test_protected_bus import wait_for
+from tests.processes.relay_row import NAMES, Peer, text
 
 pytestmark = [pytest.mark.processes, pytest.mark.long]
 
@@ -76,7 +76,7 @@ def talk(peers, kinds, until):
     wait_for(say, "the messages arrive")
 
 
-def test_a_program_gets_each_message_of_a_relaying_team_once_and_in_order_and_sees_a_peer_restart(row, tmp_path):  # noqa: F811
+def test_a_program_gets_each_message_of_a_relaying_team_once_and_in_order_and_sees_a_peer_restart(row, tmp_path):
     mission, peers, _ = row
     team = mission.team
     endpoints = {entry.name: entry.endpoint for entry in mission.roster}
@@ -107,7 +107,7 @@ def test_a_program_gets_each_message_of_a_relaying_team_once_and_in_order_and_se
         assert len(copies.numbers["robot1", 0]) > len(set(copies.numbers["robot1", 0])), "v1 would not do"
 
 
-def test_a_router_at_the_base_station_alone_gets_each_message_once_over_the_chain(row, tmp_path):  # noqa: F811
+def test_a_router_at_the_base_station_alone_gets_each_message_once_over_the_chain(row, tmp_path):
     mission, peers, _ = row
     endpoints = {one.name: one.endpoint for one in mission.roster}
     options = ("--keys", str(tmp_path), "visitor")

@@ -14,7 +14,7 @@ import zenoh
 
 from protocol.buses.zenoh_settings import free_endpoints, open_session
 from tests.places import ROOT
-from tests.processes.test_protected_bus import wait_for
+from tests.processes.keyed_team import wait_for
 
 
 @pytest.mark.processes

@@ -9,7 +9,7 @@ import subprocess
 import sys
 import threading
 import time
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -17,49 +17,14 @@ import pytest
 import zenoh
 
 from protocol.buses import zenoh_bus
-from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
+from protocol.buses.bus import PeerAppeared, PeerVanished, Received
 from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
 from protocol.carrying.channels import LONGEST_BYTES
 from protocol.messages import MAXIMUM_PAYLOAD_BYTES, Envelope, Heartbeat, decode, encode
+from tests.processes.listening_sessions import PATIENCE_S, TEAM, Ear, join
 from tests.processes.manual_programs import QUERYING
 
 pytestmark = pytest.mark.processes
-
-TEAM = "office"
-PATIENCE_S = 20.0
-"""Much longer than anything here takes, even on a busy machine."""
-
-
-class Ear:
-    """Keeps what a bus delivers, and waits for more."""
-
-    def __init__(self) -> None:
-        self.heard: list[BusEvent] = []
-        self._changed = threading.Condition()
-
-    def __call__(self, event: BusEvent) -> None:
-        with self._changed:
-            self.heard.append(event)
-            self._changed.notify_all()
-
-    def wait_for(self, *events: BusEvent) -> None:
-        """Return once all have been heard, in any order."""
-        self.wait_until(lambda: all(event in self.heard for event in events), f"{events}")
-
-    def wait_until(self, holds: Callable[[], bool], what: str) -> None:
-        """Return once something holds of what was heard."""
-        with self._changed:
-            assert self._changed.wait_for(holds, PATIENCE_S), f"never heard {what}; heard {self.heard[-10:]}"
-
-    def wait_for_voice(self, peer: str) -> None:
-        """Return once a peer has spoken, from now on."""
-        seen = len(self.heard)
-        key = f"{TEAM}/v1/{peer}/heartbeat"
-        self.wait_until(lambda: any(isinstance(e, Received) and e.key == key for e in self.heard[seen:]), key)
-
-    def wait_for_change(self, event: BusEvent, since: int) -> None:
-        """Return once an event has been heard among those after the first ``since``."""
-        self.wait_until(lambda: event in self.heard[since:], f"{event} again")
 
 
 def test_polls_are_frequent_in_a_chain_and_rarer_in_a_crowd() -> None:
@@ -73,16 +38,6 @@ def test_polls_are_frequent_in_a_chain_and_rarer_in_a_crowd() -> None:
 def stack() -> Iterator[ExitStack]:
     with ExitStack() as stack:
         yield stack
-
-
-def join(
-    stack: ExitStack, name: str, endpoints: list[str], index: int | None, kinds: Collection[str] | None = None
-) -> tuple[ZenohBus, Ear]:
-    ear = Ear()
-    listen = None if index is None else endpoints[index]
-    bus = ZenohBus.open(TEAM, name, listen, endpoints, ear, operator=index is None, kinds=kinds)
-    stack.callback(bus.close)
-    return bus, ear
 
 
 def start(stack: ExitStack, name: str, endpoints: list[str], index: int, *how: str) -> subprocess.Popen[bytes]:

@@ -23,8 +23,8 @@ from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile
 from launcher.simulate.evaluation.range_tap import describe_sites
 from launcher.simulate.evaluation.replay import Replay
 from tests.promises.commits import FOLDERS, RUNS
+from tests.promises.csv_files import read_table
 from tests.promises.stored_json import without_news
-from tests.promises.test_stored_tables import read_table
 
 STORED = FOLDERS["389ad7c7"] / "evaluation"
 SCENARIO = RUNS["389ad7c7"] / "scenario.toml"

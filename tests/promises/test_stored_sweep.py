@@ -16,8 +16,8 @@ from typer.testing import CliRunner
 from launcher.cli import app
 from launcher.simulate.evaluation.outcomes import OutcomeFile
 from tests.promises.commits import RUNS, SAMPLES_0_10
+from tests.promises.csv_files import read_table
 from tests.promises.stored_json import without_news
-from tests.promises.test_stored_tables import read_table
 
 WORDS = {
     "evaluation": ["--policies", "shadow:Shadow,shadow:Shadow#moves=false,still"],

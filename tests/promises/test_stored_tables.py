@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import csv
 from pathlib import Path
 
 import pytest
@@ -10,12 +9,8 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from tests.promises.commits import RUNS
+from tests.promises.csv_files import read_table
 from tests.promises.stored_json import without_news
-
-
-def read_table(file: Path) -> list[dict[str, str]]:
-    with file.open(encoding="utf-8", newline="") as lines:
-        return list(csv.DictReader(lines))
 
 
 @pytest.mark.parametrize("name", ["e8502518", "e8502518-rover", "389ad7c7", "a9964226"])

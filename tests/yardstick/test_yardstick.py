@@ -25,7 +25,7 @@ from planning.paths.geodesic import GeodesicMap
 from protocol.messages import RobotTask
 from tests.figures.furnishing import walled
 from tests.figures.page import MEASUREMENTS_PAGE, THESIS_PAGE, blocks
-from tests.launcher.review.judging.figures.test_holding import advised, judge_mission
+from tests.launcher.review.judging.figures.advised_traces import advised, judge_mission
 from tests.places import ROOT
 from tests.yardstick import __main__ as command
 from tests.yardstick import measuring, rows

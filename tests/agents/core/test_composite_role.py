@@ -3,37 +3,13 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Iterable
 
 import pytest
 
 from agents.core.composite_role import Mind
-from agents.core.role import RETRY_S, Effect, Event, Heard, Publish, WakeAt, Woken
+from agents.core.role import RETRY_S, Effect, WakeAt, Woken
 from protocol.buses.bus import PeerAppeared
-from protocol.keys import Address
-from protocol.messages import Envelope, Heartbeat
-
-
-class Puppet:
-    """A part that notes what it is given."""
-
-    def __init__(self, hears: str = "", next_s: float = math.inf) -> None:
-        self.hears = frozenset(hears.split())
-        self.next_s = next_s
-        self.events: list[Event] = []
-        self.fails = False
-
-    def handle(self, event: Event, _now_s: float) -> Iterable[Effect]:
-        self.events.append(event)
-        if self.fails:
-            raise ZeroDivisionError("planned")
-        return (Publish(Heartbeat(role="robot", mode="moving")),)
-
-
-def heard(kind_role: str = "robot") -> Heard:
-    body = Heartbeat(role=kind_role, mode="moving")  # type: ignore[arg-type]
-    envelope = Envelope(sender="base", incarnation=0, sequence=0, sent_at_s=0.0, body=body)
-    return Heard(Address("team", "base", "heartbeat"), envelope)
+from tests.agents.core.noting_component import Puppet, heard
 
 
 def test_messages_go_to_those_that_hear_them_and_all_else_to_everybody() -> None:

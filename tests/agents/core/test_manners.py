@@ -13,7 +13,7 @@ from agents.core.manners import Manners
 from agents.simulated.person.straying import Straying
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
-from tests.agents.simulated.person.test_passing import APART_M, Walk, script
+from tests.agents.simulated.person.walks import APART_M, Walk, script
 
 HALL = Environment([(0.0, -2.0), (42.0, -2.0), (42.0, 4.0), (0.0, 4.0)])
 CORRIDOR = Environment([(0.0, 0.4), (12.0, 0.4), (12.0, 1.6), (0.0, 1.6)])

@@ -26,7 +26,7 @@ from tests.agents.estimators import hostile_policies, plug_ins
 from tests.campaigns.hostile_estimator import play_scene
 from tests.figures.live_runs import SIGHTLINE
 from tests.figures.trees import environment_of
-from tests.launcher.simulate.virtual_team.test_simulation import CORNER
+from tests.launcher.simulate.virtual_team.corner_missions import CORNER
 from tests.places import ROOT
 
 START = (1.5, 6.0)

@@ -14,7 +14,7 @@ from agents.ros2.messages import message
 from agents.simulated.bodies.battery import SimulatedBattery
 from agents.simulated.bodies.body_places import BodyPlaces
 from tests.agents.hardware.bad_drivers import BadDriver
-from tests.agents.hardware.test_checked_driver import watch
+from tests.agents.hardware.polling import watch
 from tests.missions import make_mission
 
 

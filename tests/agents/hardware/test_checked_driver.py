@@ -16,22 +16,13 @@ from agents.hardware.checked_driver import CheckedDriver
 from agents.mission import Mission, brief
 from tests.agents.hardware import bad_drivers
 from tests.agents.hardware.bad_drivers import BadDriver
+from tests.agents.hardware.polling import watch
 from tests.missions import make_mission
 
 
 @pytest.fixture
 def mission() -> Mission:
     return make_mission((1.0, 1.0), (2.0, 1.0), [(1.0, 2.0), (2.0, 2.0)])
-
-
-def watch(body: CheckedDriver, until_s: float, from_s: float = 0.0) -> list[tuple[float, Mishap]]:
-    """Look at a body ten times a second, and return what goes wrong."""
-    looks = range(round(10.0 * from_s), round(10.0 * until_s) + 1)
-    found = []
-    for look in looks:
-        body.advance(0.1 * look)
-        found += [(0.1 * look, mishap) for mishap in body.mishaps()]
-    return found
 
 
 def virtual(mission: Mission, *arguments: object) -> tuple[CheckedDriver, list[BadDriver]]:

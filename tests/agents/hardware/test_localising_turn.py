@@ -13,7 +13,7 @@ from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.localising_turn import TURNS_S
 from agents.mission import brief
 from tests.agents.hardware.bad_drivers import BadDriver
-from tests.launcher.simulate.virtual_team.test_operator_orders import Trial
+from tests.launcher.simulate.virtual_team.operated_team import Trial
 from tests.missions import make_mission
 
 

@@ -7,7 +7,7 @@ import pytest
 from agents.driver import Driver, Pose, VelocityDriver, WheelLimits
 from agents.hardware.checked_driver import CheckedDriver
 from agents.mission import brief
-from tests.agents.hardware.test_checked_driver import watch
+from tests.agents.hardware.polling import watch
 from tests.missions import make_mission
 
 LIMITS = WheelLimits(1.0, 1.5, 4.0)

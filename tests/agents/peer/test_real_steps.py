@@ -23,7 +23,7 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.watch.tak.events import to_degrees
 from protocol.messages import Steps
-from tests.agents.peer.test_peer_sensors import HERE, Scripted, answers, mission_of, opened, said  # noqa: F401
+from tests.agents.peer.scripted_sensors import HERE, Scripted, mission_of, opened, said
 from tests.phone_walks import made_up_walk, step_times_s
 from tests.places import ROOT
 
@@ -78,7 +78,7 @@ def test_the_persons_peer_publishes_what_the_page_hands_over_and_survives_the_re
     assert hand_over(batch) == phone_inlet.NO_PEER
 
 
-def test_a_sensor_takes_the_phones_place(answers: dict[str, Any]) -> None:  # noqa: F811
+def test_a_sensor_takes_the_phones_place(answers: dict[str, Any]) -> None:
     assert counts_by_phone(mission_of(BY_PHONE), "agent")
     assert not counts_by_phone(mission_of(BY_PHONE + IMU), "agent")
     sensors = opened("agent", BY_PHONE + IMU)
@@ -103,7 +103,7 @@ def test_a_sensor_takes_the_phones_place(answers: dict[str, Any]) -> None:  # no
         ([MotionReading(0.0, (0, 0, 1.0), (0, 0, 0))], "not in m/s²"),
     ],
 )
-def test_wrong_readings_of_a_sensor_are_named(answers: dict[str, Any], answer: Any, words: str) -> None:  # noqa: F811
+def test_wrong_readings_of_a_sensor_are_named(answers: dict[str, Any], answer: Any, words: str) -> None:
     sensors = opened("agent", BY_PHONE + IMU)
     answers["motion"] = answer
     assert words in said(sensors.add_to(HERE, (), 0.0))

@@ -4,7 +4,7 @@ import pytest
 
 from agents.core.role import WakeAt, Woken
 from agents.peer.sliced_role import SLICE_S, SlicedMind
-from tests.agents.core.test_composite_role import Puppet, heard
+from tests.agents.core.noting_component import Puppet, heard
 
 
 class Costly(Puppet):

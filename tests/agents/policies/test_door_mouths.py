@@ -23,7 +23,7 @@ from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.trees.deployment import NO_CHAIN
 from planning.world.door_mouths import DoorMouths
-from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 

@@ -19,8 +19,8 @@ from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 from planning.placements.placement_graph import PlacementGraph
 from protocol.messages import Placement, Router
-from tests.agents.leader.planner.test_team_planner import cast, plan
-from tests.agents.thesis.stages.test_motion_planner import BASE, HALL, stand
+from tests.agents.leader.planner.plans import cast, plan
+from tests.agents.thesis.stages.planned_motions import BASE, HALL, stand
 from tests.missions import WHOLE_DEPLOYMENTS
 
 ROOMS = Environment(

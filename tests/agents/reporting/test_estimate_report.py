@@ -7,18 +7,9 @@ import shapely
 from agents.reporting.agent_in_view import AgentRegion
 from agents.reporting.estimate_report import report_region
 from agents.reporting.whereabouts import disc_around, disc_at, tell_where
-from tests.agents.reporting.test_storey_names import square
+from tests.agents.reporting.estimates import ACROSS_THE_WALL, report, square
 from tests.named_floor import EAST, ODD_NAMES, WEST, named_floor
 from tests.small_building import HOUSE, rooms_of
-
-ROOMS = named_floor("Office", "Lab", "Corridor").rooms
-ACROSS_THE_WALL = shapely.box(5.0, 4.0, 9.2, 6.0) & (WEST | EAST)
-"""2 m² in the office, and 6 m² in the lab."""
-
-
-def report(shape, center, guesses=None, age_s=0.0, rooms=ROOMS):
-    rings = tuple(tuple(ring.coords[:-1]) for ring in shapely.get_rings(shapely.get_parts(shape)))
-    return report_region(AgentRegion(center, age_s, shape.area, rings, guesses=guesses), rooms)
 
 
 def test_without_particles_the_chances_are_the_shares_of_the_area():

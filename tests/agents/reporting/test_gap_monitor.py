@@ -11,28 +11,9 @@ from agents.core.gap_text import describe_gap
 from agents.core.records import Told
 from agents.reporting.gap_monitor import GapWatch, find_cut_off
 from protocol.election.membership import Presence
-from protocol.messages import AlarmReport, ChainReport, Gap, SilentRobot
+from protocol.messages import AlarmReport, ChainReport, Gap
+from tests.agents.reporting.reported_cases import WORDS
 from tests.split_team import DIES_S, STARTS, split_mission
-
-SILENT = (SilentRobot(robot="robot2", position=(1.0, 1.0)),)
-WORDS = [
-    (Gap(position=(0.0, 0.0), **fields), words)
-    for fields, words in (
-        ({}, ""),
-        ({"closes_in_s": 0.0, "agents": ("agent",)}, ""),
-        ({"silent": SILENT, "agents": ("agent",)}, "robot2 is silent; the robots seem too few to close the gap"),
-        ({"closers": ("robot3",), "closes_in_s": 0.2}, "robot3 closes the gap in about 1 s"),
-        ({"closers": tuple("abcde"), "closes_in_s": 6.5}, "a, b, c and 2 more close the gap in about 7 s"),
-        (
-            {"silent": SILENT, "closers": ("robot3", "robot4"), "closes_in_s": 4.0, "is_assumed": True},
-            "robot2 is silent; robot3 and robot4 should be closing the gap from the other side, in about 4 s",
-        ),
-        (
-            {"closers": ("robot3",), "closes_in_s": 0.0, "is_assumed": True},
-            "robot3 should be closing the gap from the other side",
-        ),
-    )
-]
 
 
 @pytest.mark.parametrize(("gap", "words"), WORDS)

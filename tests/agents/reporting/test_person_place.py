@@ -11,7 +11,7 @@ from agents.reporting.person_place import place_at
 from agents.reporting.situation_text import describe_chain
 from agents.reporting.whereabouts import describe_likely
 from protocol.messages import ChainLink, EstimateReport, LikelyRoom
-from tests.agents.reporting.test_estimate_report import ACROSS_THE_WALL, ROOMS, report
+from tests.agents.reporting.estimates import ACROSS_THE_WALL, ROOMS, report
 from tests.small_building import HOUSE, rooms_of
 from tests.stepped_estimates import KITLESS, TRACK
 

@@ -35,15 +35,9 @@ from protocol.messages import (
     decode,
     encode,
 )
+from tests.agents.reporting.reported_cases import AROUND, BASE, TURNS
 from tests.further import further
 from tests.missions import make_mission
-
-TURNS = Environment([(0, 0), (12, 0), (12, 12), (9, 12), (9, 3), (3, 3), (3, 12), (0, 12)], name="turns")
-"""Three corridors in a U: from one end to the other takes two relays."""
-
-BASE = (1.5, 11.0)
-AROUND = (10.5, 10.0)
-"""Where the agent goes: out of sight of all that one robot can do."""
 
 Kind = TypeVar("Kind", bound=AnyBody)
 

@@ -8,11 +8,8 @@ from agents.reporting.concerns import robot_concerns
 from agents.reporting.situation_text import describe_region
 from agents.reporting.whereabouts import describe_disc, disc_around
 from protocol.messages import DrivingReport, EstimateReport
+from tests.agents.reporting.estimates import square
 from tests.small_building import FAR, HOUSE, rooms_of
-
-
-def square(x, y, layer, building=HOUSE):
-    return tuple(building.place((x + u, y + v), layer) for u, v in ((-0.3, -0.4), (0.3, -0.4), (0.3, 0.4), (-0.3, 0.4)))
 
 
 def test_a_place_has_its_true_coordinates_and_its_storey_or_flight() -> None:

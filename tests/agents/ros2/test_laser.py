@@ -12,7 +12,7 @@ from agents.ros2.laser import TIMINGS, LaserReader
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
 from tests.agents.ros2.virtual_turtlebot import VirtualTurtleBot, virtual_time
-from tests.launcher.describe.starter.test_places import offices
+from tests.launcher.describe.starter.floors import offices
 
 
 def header(time_s):

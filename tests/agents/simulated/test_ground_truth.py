@@ -18,7 +18,7 @@ from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.missions import make_mission
-from tests.test_import_arrows import imports, sources
+from tests.source_files import imports, sources
 
 OUTLINE = [(0, 0), (10, 0), (10, 12), (7, 12), (7, 3), (0, 3)]
 MAP = Environment(OUTLINE)

@@ -13,7 +13,7 @@ from estimation.exact_sets.learning_set import LearningSet
 from estimation.exact_sets.tight_set import TightSet
 from estimation.measurements.common_error import Correction, Middle
 from estimation.measurements.learned_bounds import ENOUGH, LATE_M, AnchoredRange, Check, LearnedBounds
-from tests.estimation.test_real_data import positions, read
+from tests.estimation.beacon_data import positions, read
 from tests.further import FURTHER, further
 
 Floats = np.typing.NDArray[np.float64]

@@ -5,16 +5,13 @@ from __future__ import annotations
 import pytest
 
 from launcher.review.trace.ground_ledger import GroundLedger
-from protocol.messages import Authority, Grants, GroundReport, Holding
+from protocol.messages import Grants, GroundReport, Holding
+from tests.faults.rules.findings import number, rules
 
 STARTS = {"robot1": (0.0, 0.0), "robot2": (2.0, 2.0)}
 EAST = (0.0, 0.0, 4.0, 0.0, 0.3)
 SOUTH = (2.0, 2.0, 2.0, -2.0, 0.3)
 """Two grants that cross."""
-
-
-def number(sequence):
-    return Authority(epoch=1, leader="base", sequence=sequence)
 
 
 def grant(ledger, sequence, robots=STARTS, **granted):
@@ -24,10 +21,6 @@ def grant(ledger, sequence, robots=STARTS, **granted):
 
 def report(ledger, heard, *kept):
     ledger.hear_report("robot1", GroundReport(heard=number(heard), holds=((0.0, 0.0, 0.0, 0.0, 0.25), *kept)), 0.0)
-
-
-def rules(ledger):
-    return [rule for _, rule in ledger.breaches]
 
 
 @pytest.fixture

@@ -10,9 +10,9 @@ from protocol.messages import Grants, GroundReport, Holding
 from tests.faults.invariants.body_rules import BodyRules
 from tests.faults.invariants.person_rules import PersonRules
 from tests.faults.invariants.violation import BrokenRule
-from tests.faults.rules.test_ground_ledger import number, rules
+from tests.faults.rules.findings import number, rules
 from tests.launcher.review.judging.two_storeys import FIRST, FLIGHT, GROUND, at, house, upwards
-from tests.launcher.review.trace.test_true_space import LOWER, UPPER, tower
+from tests.launcher.review.trace.towers import LOWER, UPPER, tower
 from tests.missions import make_mission
 
 

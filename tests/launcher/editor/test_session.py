@@ -35,7 +35,7 @@ from launcher.editor.session import EditorSession
 from launcher.editor.tasks import WorkerResult, WorkerTask
 from launcher.editor.worker import carry_out
 from planning.environment import Environment
-from tests.planning.map_files.storeys.test_geojson_levels import corridor, write
+from tests.planning.map_files.storeys.geojson_buildings import corridor, write
 
 UNDO = PlainRequest(what="undo")
 REDO = PlainRequest(what="redo")

@@ -38,8 +38,7 @@ from launcher.editor.storeys.building_view import view_building
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import open_file
 from launcher.simulate.sizing.bases import may_try_others
-from tests.planning.map_files.storeys.test_geojson_levels import corridor, steps, write
-from tests.planning.map_files.storeys.test_wings import towers
+from tests.planning.map_files.storeys.geojson_buildings import corridor, steps, towers, write
 
 STAIRS = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0)), width_m=1.2)
 

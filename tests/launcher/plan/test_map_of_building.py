@@ -14,7 +14,7 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from planning.environment import Environment
-from tests.planning.map_files.storeys.test_geojson_levels import corridor, steps, venue, write
+from tests.planning.map_files.storeys.geojson_buildings import corridor, steps, venue, write
 
 
 def run(*arguments: object) -> tuple[int, str]:

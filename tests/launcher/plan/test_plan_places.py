@@ -8,14 +8,7 @@ import pytest
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.plan.plan_places import read_places
-
-CREW = """
-map = "office"
-base.position = [1.5, 11.0]
-robots.count = 2
-agents.anna = { start = [4.5, 10.5], behaviour = "script", goals = [[15.5, 18.5], [3.0, 11.0]] }
-agents.ben = { start = [4.5, 11.5], stays_with = "anna" }
-"""
+from tests.launcher.plan.plan_command import CREW
 
 
 def test_the_persons_of_a_scenario_stand_at_their_farthest_goals_unless_an_option_moves_them(tmp_path: Path) -> None:

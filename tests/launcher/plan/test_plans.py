@@ -2,52 +2,21 @@
 
 from __future__ import annotations
 
-import json
 import math
-from functools import cache
 from itertools import combinations, pairwise, product
 from pathlib import Path
-from typing import Any
 
-import networkx as nx
 import pytest
 import shapely
-from typer.testing import CliRunner, Result
 
 import maps
-from launcher.cli import app
 from planning.environment import Environment
+from tests.launcher.plan.plan_command import ROOM3, TWO, answer, check_tree, sightline
 
-ROOM3 = ["plan", "room3", "--base", "10,36", "--agent", "70,10"]
-TWO = [*ROOM3, "--agent", "30,45"]
 STARTS = [(12.0, 36.0), (31.0, 33.0), (35.0, 15.0), (60.0, 6.0)]
 ROBOTS = [word for x, y in STARTS for word in ("--robot", f"{x},{y}")]
 LINE = [word for link in ("base-1", "1-2", "2-3", "3-4", "4-agent") for word in ("--link", link)]
 MANY = [word for x, y in product((6, 10, 14, 27, 35), (32, 35, 40, 44, 48)) for word in ("--agent", f"{x},{y}")]
-
-
-def sightline(*arguments: str) -> Result:
-    return CliRunner().invoke(app, list(arguments))
-
-
-@cache
-def answer(*arguments: str) -> dict[str, Any]:
-    result = sightline(*arguments, "--json")
-    assert result.exit_code in (0, 2), (result.output, result.exception)
-    facts: dict[str, Any] = json.loads(result.stdout)
-    motion = facts.get("motion")
-    assert result.exit_code == 2 * (motion is not None and not (motion["certified"] and motion["arrives"]))
-    return facts
-
-
-def check_tree(plan: dict[str, Any]) -> None:
-    """The links join base, agents and relays without a cycle, and shapely sees none that leaves the free space."""
-    links = nx.Graph([(tuple(here), tuple(there)) for here, there in plan["links"] if here != there])
-    links.add_node(tuple(plan["base"]))
-    assert nx.is_tree(links)
-    assert set(links) == {tuple(place) for place in [plan["base"], *plan["agents"], *plan["relays"]]}
-    floor = Environment.load(plan["map"]).polygon.buffer(1e-6)
-    assert all(shapely.covers(floor, shapely.LineString(link)) for link in links.edges)
 
 
 @pytest.mark.long

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import networkx as nx
 
-from tests.launcher.plan.test_plans import ROOM3, TWO, answer, check_tree, sightline
+from tests.launcher.plan.plan_command import ROOM3, TWO, answer, check_tree, sightline
 
 
 def test_routers_are_relays_that_need_no_robot() -> None:

@@ -4,17 +4,13 @@ import numpy as np
 import pytest
 
 from agents.hardware.own_layer import OwnLayer
-from planning.environment import Environment
-from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
+from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs
 from planning.map_files.storeys.stacking import stack
 from planning.paths.geodesic import GeodesicMap
 from planning.unfolding import Unfolding
+from tests.planning.buildings.straight_flight import STOREYS, STRAIGHT
 from tests.small_building import HOUSE, house_floor
 
-STOREYS = tuple(
-    DrawnStorey(name, 3.5 * i, Environment([(0, 0), (10, 0), (10, 16), (0, 16)])) for i, name in enumerate("abc")
-)
-STRAIGHT = DrawnStairs(ends=((5, 2, "a"), (5, 6, "b"))), DrawnStairs(ends=((5, 7.2, "b"), (5, 11.2, "c")))
 TURNING = (DrawnStairs(ends=((3, 2, "a"), (4.6, 2, "b")), turns=((3, 5), (4.6, 5))), STRAIGHT[1])
 
 

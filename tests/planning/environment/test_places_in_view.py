@@ -11,7 +11,7 @@ from planning.environment import Environment
 from planning.environment.inflation import NothingLeft
 from planning.environment.line_of_sight import segments_are_visible
 from planning.environment.places_in_view import may_see, sort_places, visible_pairs, visible_places
-from tests.planning.environment.test_triangulation import hard_places
+from tests.planning.environment.hard_cases import hard_places
 from tests.planning.polygons import environment_of, free_points
 
 

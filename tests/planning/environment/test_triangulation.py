@@ -12,14 +12,14 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import maps
-from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.inflation import NothingLeft
 from planning.environment.line_of_sight import segments_are_visible
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.environment.triangulation import find_triangle
 from tests.planning.environment import sight_by_walls
-from tests.planning.polygons import environment_of, free_points, rectilinear_environment, wall_points
+from tests.planning.environment.hard_cases import hard_places
+from tests.planning.polygons import environment_of, free_points, rectilinear_environment
 
 
 @given(seed=st.integers(0, 10_000))
@@ -42,16 +42,6 @@ def test_triangles_tile_free_space_and_walls_alone_have_no_twin(seed: int) -> No
     for x, y in free_points(environment, 50, np.random.default_rng(seed)):
         found = find_triangle(x, y, corners, cells, grid)
         assert shapely.distance(triangles[found], shapely.Point(x, y)) < 1e-12
-
-
-def hard_places(environment: Environment, count: int, rng: np.random.Generator) -> Floats:
-    """Free places, places on walls and vertices and about a tolerance off, and some in line with two vertices."""
-    on_walls = wall_points(environment, count, rng)
-    reach = environment.tolerance_m * rng.choice([0.3, 1.0, 3.0, 10.0], (count, 1))
-    one, other = environment.vertices[rng.integers(0, len(environment.vertices), (2, count))]
-    in_line = one + rng.uniform(-0.5, 1.5, (count, 1)) * (other - one)
-    beside = on_walls + rng.normal(size=(count, 2)) * reach
-    return np.concatenate([free_points(environment, count, rng), on_walls, beside, in_line])
 
 
 @given(seed=st.integers(0, 10_000), radius_m=st.sampled_from([0.0, 0.2]))

@@ -15,7 +15,7 @@ from planning.motion import plan_motion
 from planning.radio.coverage import LEAST_SHARE, Coverage
 from planning.radio.radio_model import RadioModel
 from planning.radio.reach import RELIABLE_SHARE, nominal_reach_m, reliable_reach_m
-from tests.planning.readiness.test_moves import RING, sees
+from tests.planning.readiness.ring import RING, sees
 
 TUNNEL = Environment([(0, 0), (900, 0), (900, 3), (0, 3)])
 

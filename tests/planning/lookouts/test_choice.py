@@ -7,18 +7,9 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from planning.environment import Environment
 from planning.lookouts.choice import choose_lookouts, find_parents
-from planning.lookouts.overview import Overview
-from planning.placements.placement_graph import PlacementGraph
+from tests.planning.lookouts.overviews import NONE, overview_of
 from tests.planning.polygons import environment_of, free_points
-
-NONE = np.empty(0, np.int64)
-
-
-def overview_of(environment: Environment, spacing_m: float) -> Overview:
-    graph = PlacementGraph.from_points(environment, 0.1, spacing_m)
-    return Overview(graph, (float(graph.positions[-1, 0]), float(graph.positions[-1, 1])))
 
 
 @pytest.mark.parametrize("seed", range(1, 4))

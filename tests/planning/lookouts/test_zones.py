@@ -8,7 +8,7 @@ import shapely
 
 from planning.lookouts.choice import choose_lookouts
 from planning.lookouts.zones import part_ground
-from tests.planning.lookouts.test_choice import NONE, overview_of
+from tests.planning.lookouts.overviews import NONE, overview_of
 from tests.planning.polygons import environment_of, free_points
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap
-from tests.planning.map_files.test_polygon_file import PILLAR, SQUARE, closed, polygon, write
+from tests.planning.map_files.polygon_files import PILLAR, SQUARE, closed, polygon, write
 
 
 @pytest.mark.parametrize("spell", [str.lower, str.upper, str.title, str.swapcase])

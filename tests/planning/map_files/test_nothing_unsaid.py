@@ -16,8 +16,8 @@ from PIL import Image
 from planning.environment import Environment
 from planning.map_files.feature_roles import find_levels
 from planning.map_files.text_file import UnreadableMap
-from tests.planning.map_files.test_building_file import ROOMS, level
-from tests.planning.map_files.test_rooms import door, feature, room, write
+from tests.planning.map_files.rmf_buildings import ROOMS, level
+from tests.planning.map_files.room_files import door, feature, room, write
 
 HALL = [(0, 0), (20, 0), (20, 10), (0, 10), (0, 0)]
 WALL = {"layer": "A-WALL"}

@@ -14,26 +14,11 @@ import shapely
 from planning.environment import Environment
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.map_files.polygon_file import UnreadableMap
+from tests.planning.map_files.polygon_files import PILLAR, SQUARE, closed, polygon, write
 from tests.planning.polygons import environment_of, shared_maps
 
-SQUARE = [[0, 0], [10, 0], [10, 10], [0, 10]]
-PILLAR = [[4, 4], [6, 4], [6, 6], [4, 6]]
 DEEP = "DEEP"
 SMALL = [[20, 0], [23, 0], [23, 3], [20, 3]]
-
-
-def closed(ring: list[list[int]]) -> list[list[int]]:
-    return [*ring, ring[0]]
-
-
-def polygon(*rings: list[list[int]]) -> dict[str, Any]:
-    return {"type": "Polygon", "coordinates": [closed(ring) for ring in rings]}
-
-
-def write(folder: Path, content: object, name: str = "map.json") -> Path:
-    path = folder / name
-    path.write_text(content if isinstance(content, str) else json.dumps(content), encoding="utf-8")
-    return path
 
 
 @pytest.mark.parametrize("seed", range(4))

@@ -4,18 +4,13 @@ import numpy as np
 import pytest
 
 from planning.certificate import certify
-from planning.environment import Environment
 from planning.environment.narrow_doors import find_reach
 from planning.motion import plan_motion
 from planning.motion.coming_clear import come_clear
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import widen
-
-FLOOR = Environment(
-    [(0, 0), (6, 0), (6, 2.6), (6.2, 2.6), (6.2, 0), (10, 0), (10, 6), (6.2, 6), (6.2, 3.4), (6, 3.4), (6, 6), (0, 6)]
-)
-"""Rooms of 36 m² and 22.8 m², with a door of 0.8 m between them."""
+from tests.planning.motion.floors import FLOOR
 
 HOME = (1.0, 1.0)
 RADII_M = {"small": 0.2, "wide": 0.5}

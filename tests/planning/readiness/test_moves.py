@@ -5,21 +5,12 @@ from itertools import combinations
 import networkx
 import numpy as np
 import pytest
-import shapely
 
-from planning.environment import Environment
-from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.placements.placement_graph import PlacementGraph
 from planning.readiness.lattice import Lattice
 from planning.readiness.moves import drive, drive_apart, measure_crowding, measure_hold_ups, price_breaks
-
-RING = Environment([(0, 0), (12, 0), (12, 12), (0, 12)], [[(2, 2), (10, 2), (10, 10), (2, 10)]])
-LINKS = LinkModel(RING).tables
-
-
-def sees(one, other):
-    return RING.polygon.covers(shapely.LineString([one, other]))
+from tests.planning.readiness.ring import LINKS, RING, sees
 
 
 def joined(team):

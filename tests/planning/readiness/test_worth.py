@@ -1,6 +1,6 @@
 """The worth of a robot at each place, against shapely's lines and networkx' paths; its best way, against networkx."""
 
-from itertools import combinations, product
+from itertools import product
 
 import networkx
 import numpy as np
@@ -9,16 +9,10 @@ from scipy.sparse.csgraph import shortest_path
 
 from planning.readiness import worth
 from planning.readiness.best_way import ROUNDED, STRETCH, find_values, list_legs, value_moves
-from tests.planning.readiness.test_moves import LINKS, RING, sees
+from tests.planning.readiness.ring import LINKS, RING, network_of
 
 WORTHS = np.array([1.0, 0.2, 0.1, 0.05], dtype=np.float32)
 PLACES = np.array([(1.0, 1.0), (6.0, 1.0), (11.0, 1.0), (11.0, 6.0), (11.0, 11.0), (6.0, 11.0), (1.0, 11.0)])
-
-
-def network_of(places):
-    network = networkx.empty_graph(len(places))
-    network.add_edges_from(pair for pair in combinations(range(len(places)), 2) if sees(*places[list(pair)]))
-    return network
 
 
 @pytest.mark.parametrize("seed", range(6))

@@ -24,7 +24,7 @@ from protocol.messages.examples import EXAMPLES
 from protocol.messages.ranging import RadioErrors
 from protocol.messages.wire_types import MOST_LAYERS
 from protocol.schemas import documents
-from tests.protocol.test_schemas import conforms
+from tests.protocol.json_schema import conforms
 
 
 def enclose(body) -> Envelope:

@@ -2,20 +2,11 @@
 
 from __future__ import annotations
 
-import json
-
 import pytest
 
 from protocol.messages import Envelope, OperatorOrder, UnreadableOrder, decode_order
 from protocol.messages.order_fields import find_correlation, find_unknown_fields
-
-
-def order_json(beside=None, **fields):
-    """An order to hold, as a program without Sightline writes it."""
-    body = {"kind": "order", "correlation": "7", "what": "hold", **fields}
-    envelope = {"schema": 1, "sender": "ada", "incarnation": 0, "sequence": 0, "sent_at_s": 0.0, "body": body}
-    return json.dumps(envelope | (beside or {})).encode()
-
+from tests.protocol.messages.written_orders import order_json
 
 MISSPELT = {
     "robot": ("robots", "Robot", "ROBOT", "robto", "rabot", "robot ", "robot_id", "robotName", "target_robot", "bot"),

@@ -9,7 +9,7 @@ import pytest
 
 from protocol.orders.exchange import CALM_S, Exchange
 from protocol.orders.ledger import Ledger
-from tests.protocol.orders.test_ledger import GO_ON, HOLD, ORDERS, give, history, keep_little
+from tests.protocol.orders.ledgers import GO_ON, HOLD, ORDERS, give, history, keep_little
 
 
 class Voters:

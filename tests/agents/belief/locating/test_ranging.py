@@ -13,7 +13,7 @@ from msgspec import structs
 from agents.belief.locating.ranging import LATE_S, MOST_OPEN, Ranger
 from agents.belief.locating.shared_estimate import SharedEstimate
 from agents.core.composite_role import Mind
-from agents.core.role import Effect, Heard, Publish, Woken
+from agents.core.role import Heard, Woken
 from agents.driver import Ranged
 from agents.mission import SimulatedFaults, brief
 from agents.peer.shell import PeerShell
@@ -23,20 +23,12 @@ from agents.simulated.stage import Stage
 from agents.simulated.transponder import Transponder
 from planning.world.world import World
 from protocol.keys import Address
-from protocol.messages import AnyBody, Envelope, Point, RangeReply, RangeRequest, Ranges, decode, kind_of
+from protocol.messages import AnyBody, Point, RangeReply, RangeRequest, Ranges, decode, kind_of
 from tests.agents.belief.locating.estimate_team import CORNER, LightCasting, make_estimate, make_mission, make_ranger
+from tests.agents.belief.locating.ranging_messages import heard, said
 
 MISSION = make_mission(1)
 SPEED_M_S = MISSION.agent_speed_m_s
-
-
-def heard(body: AnyBody, sender: str) -> Heard:
-    envelope = Envelope(sender=sender, incarnation=0, sequence=0, sent_at_s=0.0, body=body)
-    return Heard(Address("team", sender, kind_of(body)), envelope)
-
-
-def said(effects: list[Effect]) -> list[AnyBody]:
-    return [effect.body for effect in effects if isinstance(effect, Publish)]
 
 
 def asker(name: str = "robot1") -> tuple[Ranger, SharedEstimate]:

@@ -16,7 +16,7 @@ from agents.hardware.tag_radio import TagRadio
 from agents.leader.radio_choice import choose_radios
 from agents.mission import RangingModel, brief
 from protocol.messages import TagRadios, TagRange, TagRanges
-from tests.agents.belief.locating.test_ranging import heard, said
+from tests.agents.belief.locating.ranging_messages import heard, said
 from tests.missions import make_mission
 
 RANGING = RangingModel(bound_m=0.35, tag="helmet", at_tag=True, radios_at_once=4)

@@ -7,8 +7,8 @@ from agents.peer.peer_sensors import PeerSensors
 from agents.peer.real_router import compose_router
 from agents.reporting.concerns import sensor_concerns
 from protocol.messages import SensorFaults
-from tests.agents.hardware.linux.test_team import heard
-from tests.agents.peer.test_peer_sensors import SCENARIO, Card, answers, mission_of  # noqa: F401 - a fixture
+from tests.agents.hardware.linux.sensed_links import heard
+from tests.agents.peer.scripted_sensors import SCENARIO, Card, mission_of
 
 HERE = Woken((0.0, 0.0))
 ROUTER = f"""
@@ -30,7 +30,7 @@ def wake(mind: Mind, sensors: PeerSensors, times_s):
     ]
 
 
-def test_a_router_reports_a_card_that_keeps_failing_but_no_single_error(answers):  # noqa: F811
+def test_a_router_reports_a_card_that_keeps_failing_but_no_single_error(answers):
     mission = mission_of(SCENARIO + ROUTER)
     sensors = PeerSensors(mission, "hall", mission.sensors["hall"])
     mind = compose_router(mission, "hall", sensors, 0.0)[0]

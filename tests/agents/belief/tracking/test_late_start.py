@@ -18,8 +18,8 @@ from agents.belief.tracking.track import ParticleTrack
 from agents.reporting.concerns import late_track_concerns
 from protocol.messages import EstimateReport, StepMark, Steps
 from tests.agents.belief.tracking.stepped_walk import FLOOR, ExactPhone, SteppedWalk, filter_on, person_at
-from tests.agents.peer.orders.test_locating import Operated, darken_phone
-from tests.test_steps import ROBOTS
+from tests.agents.peer.orders.operated_team import Operated, darken_phone
+from tests.step_scenarios import ROBOTS
 
 START = (1.0, 1.0)
 IN_A_ROOM = (18.0, 5.0)

@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from agents.belief.links.link_meter import LinkMeter
-from agents.core.role import Heard, Publish, Record, Woken
+from agents.core.role import Publish, Record, Woken
 from agents.hardware import checked_sensor
 from agents.hardware.address_book import AddressBook
 from agents.hardware.linux.wifi import WifiSignals
@@ -19,20 +19,15 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.kit.tally import Tally
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import PeerAppeared
-from protocol.keys import Address
-from protocol.messages import Envelope, LinkReport, decode, encode
+from protocol.messages import LinkReport
+from tests.agents.hardware.linux.sensed_links import heard
 from tests.agents.hardware.linux.stand_ins import Batctl, interface, station
-from tests.agents.peer.test_peer_sensors import SCENARIO, mission_of
+from tests.agents.peer.scripted_sensors import SCENARIO, mission_of
 
 MACS = {"base": "02:00:00:00:00:0b", "robot1": "02:00:00:00:00:01", "robot2": "02:00:00:00:00:02"}
 RADIO = RadioModel(model="path-loss", links="radio")
 PLACES = {"base": (1.0, 1.0), "robot1": (9.0, 1.0), "robot2": (17.0, 1.0)}
 HERE = Woken((0.0, 0.0))
-
-
-def heard(sender, body):
-    envelope = decode(encode(Envelope(sender=sender, incarnation=0, sequence=0, sent_at_s=0.0, body=body)))
-    return Heard(Address("team", sender, envelope.kind), envelope)
 
 
 class Mesh:

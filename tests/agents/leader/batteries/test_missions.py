@@ -15,7 +15,7 @@ from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import AlarmReport, ReliefReport
 from tests.further import further
-from tests.launcher.simulate.virtual_team.test_operator_orders import Trial
+from tests.launcher.simulate.virtual_team.operated_team import Trial
 
 FLOOR = {"type": "Polygon", "coordinates": [[[0, 0], [12, 0], [12, 9], [9, 9], [9, 3], [0, 3], [0, 0]]]}
 

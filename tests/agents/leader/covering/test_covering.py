@@ -23,16 +23,13 @@ from planning.environment import Environment
 from planning.radio.coverage import LIVE_SHARE, Coverage
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Placement
-from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.agents.leader.covering.corner_floor import BASE, CORNER, GOAL
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.campaigns.ordinary import judge_mission, run_mission
 from tests.further import further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 from tests.yardstick.decisions import count_goal_jumps
-
-CORNER = Environment([(0, 0), (24, 0), (24, 25), (21, 25), (21, 3), (0, 3)])
-BASE = (1.0, 1.5)
-GOAL = (22.5, 24.0)
 
 
 @pytest.fixture(scope="module")

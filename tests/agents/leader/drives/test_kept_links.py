@@ -14,9 +14,9 @@ from agents.peer.composition import Casting
 from agents.policies.assignment import assign
 from agents.policies.robot_modes import Transition
 from planning.environment import Environment
-from tests.agents.leader.covering.test_covering import BASE
-from tests.agents.leader.planner.test_who_plans import GONE_DB, RADIO, WALK, cast
-from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.agents.leader.covering.corner_floor import BASE
+from tests.agents.leader.planner.radio_requests import GONE_DB, RADIO, WALK, cast
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 

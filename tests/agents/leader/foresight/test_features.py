@@ -24,7 +24,7 @@ from planning.radio.radio_model import RadioModel
 from planning.segments import NO_CAPSULES
 from planning.steering.narrows import Narrows
 from planning.world.door_mouths import DoorMouths
-from tests.agents.leader.foresight.test_foresight import BASE, BENDS, GOAL, MISSION, casting
+from tests.agents.leader.foresight.bends import BASE, BENDS, GOAL, MISSION, casting
 from tests.campaigns.healing import DOOR
 from tests.contact import ends_in_contact
 from tests.further import further

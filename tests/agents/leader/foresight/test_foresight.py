@@ -2,7 +2,6 @@
 
 import math
 import re
-from functools import cache
 from itertools import combinations
 
 import numpy as np
@@ -11,7 +10,6 @@ from msgspec import structs
 
 from agents.core.wording import describe_plan
 from agents.leader.foresight.choice import ChosenMove
-from agents.mission import Scripted
 from agents.peer.composition import Casting
 from agents.thesis.stages.movement_authority import Onset
 from launcher.describe.scenario_file.fault_timetable import Kill, Slow, Stuck, Timetable
@@ -22,25 +20,13 @@ from launcher.review.judging.text.figure_text import tell_figures
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from tests.agents.leader.foresight.bends import BASE, BENDS, MISSION, casting
 from tests.contact import ends_in_contact
 from tests.further import FURTHER, further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
-BENDS = Environment([(0, 0), (10, 0), (10, 7), (18, 7), (18, 10), (7, 10), (7, 3), (0, 3)], name="bends")
-"""A corridor that turns left, then right."""
-
-BASE = (0.5, 1.5)
-GOAL = (16.0, 7.5)
-MISSION = make_mission(
-    BASE, (3.0, 2.3), [(2.5, 0.7), (1.7, 0.7), (0.9, 0.7)], behaviour=Scripted(goals=(GOAL,), start_after_s=2.0)
-)
 STAGED = structs.replace(MISSION, motion="stages")
-
-
-@cache
-def casting():
-    return Casting(MISSION, BENDS)
 
 
 @pytest.mark.parametrize("seed", range(12))

@@ -16,8 +16,7 @@ from agents.thesis.stages.movement_authority import Onset
 from planning.paths.polyline import tail, walk
 from tests.missions import make_mission
 from tests.plan_requests import make_request
-from tests.planning.readiness.test_moves import RING
-from tests.planning.readiness.test_worth import network_of
+from tests.planning.readiness.ring import RING, network_of
 
 BASE = (5.0, 0.5)
 ROBOTS = {"robot1": (9.0, 1.4), "robot2": (10.0, 0.6), "robot3": (3.0, 1.0)}

@@ -16,20 +16,13 @@ from agents.policies.robot_modes import CHECKS_S, DOOR_WAITS_S, LOOKS_S, Mode
 from planning.radio.radio_model import RadioModel
 from planning.world.shut_doors import find_shut_doors
 from protocol.messages import MapCorrections
+from tests.agents.leader.planner.shut_door import BASE, DOOR, PERSON, ROBOTS, SHUT
 from tests.agents.mapping import mapped_team
 from tests.agents.mapping.mapped_team import RING, MappedTeam
 from tests.corrected_maps import box
 from tests.further import further
 from tests.missions import make_mission
 from tests.plan_requests import make_request
-
-BASE = (1.0, 1.0)
-PERSON = (11.0, 3.5)
-DOOR = 9.5, 0.0, 9.56, 2.0
-"""It bars the short side of the ring. The chain needs two relays while it is shut, and else one."""
-SHUT = box("obstacle", *DOOR)
-ROBOTS = {"robot1": (4.0, 6.0), "robot2": (1.0, 6.0), "robot3": (11.0, 6.0)}
-"""The spare, and the two relays."""
 
 
 @cache

@@ -13,8 +13,8 @@ from agents.peer.composition import Casting
 from planning.environment import Environment
 from protocol.messages import Sighting
 from tests.agents.belief.links.measured_team import MeasuredTeam
-from tests.agents.leader.covering.test_covering import BASE, CORNER
-from tests.agents.leader.planner.test_who_plans import GONE_DB, ask, cast
+from tests.agents.leader.covering.corner_floor import BASE, CORNER
+from tests.agents.leader.planner.radio_requests import GONE_DB, ask, cast
 from tests.missions import make_mission
 
 RELAY = (22.5, 12.0)

@@ -22,7 +22,7 @@ from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs
 from planning.map_files.storeys.stacking import stack
 from planning.paths.polyline import walk
 from planning.radio.radio_model import RadioModel
-from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 

@@ -17,7 +17,7 @@ from agents.policies.robot_modes import Mode, Transition
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.agents.belief.links.measured_team import MeasuredTeam
-from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 

@@ -21,11 +21,12 @@ from agents.policies.robot_modes import DOOR_WAITS_S, Transition
 from planning.environment import Environment
 from protocol.messages import MapCorrections
 from tests.agents.belief.links.measured_team import MeasuredTeam
-from tests.agents.leader.covering.test_covering import BASE, CORNER, GOAL
-from tests.agents.leader.planner import test_door_check as doors
-from tests.agents.leader.planner.test_swapping import corridor
-from tests.agents.leader.planner.test_who_plans import GONE_DB, WALK, ask, at_starts, cast
-from tests.agents.thesis.stages.test_motion_planner import stand
+from tests.agents.leader.covering.corner_floor import BASE, CORNER, GOAL
+from tests.agents.leader.planner import shut_door as doors
+from tests.agents.leader.planner.plans import corridor
+from tests.agents.leader.planner.radio_requests import GONE_DB, WALK, ask, at_starts, cast
+from tests.agents.mapping.mapped_team import RING
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
@@ -101,7 +102,7 @@ def person_walks(without):
 
 def door_shut(without):
     mission = make_mission(doors.BASE, doors.PERSON, [*doors.ROBOTS.values()], scanner=True, without=without)
-    tables = Atlas(Casting(mission, doors.RING).roadmap).tables(MapCorrections(revision=(1, 1), areas=(doors.SHUT,)))
+    tables = Atlas(Casting(mission, RING).roadmap).tables(MapCorrections(revision=(1, 1), areas=(doors.SHUT,)))
     request = make_request(tables, stand(doors.BASE, **doors.ROBOTS), [doors.PERSON])
     first = tables.planner.plan(request)
     return tables.planner, replace(request, time_s=DOOR_WAITS_S, memory=first.memory, previous=first.plan)

@@ -14,7 +14,7 @@ from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
 from protocol.messages import RobotTask
-from tests.agents.leader.planner.test_unblocking import plan_of
+from tests.agents.leader.planner.plans import corridor, plan_of
 
 CLEAR_M = 0.494
 
@@ -29,11 +29,6 @@ class Overtake:
         posts = {"robot1": (6.0, 0.75), "robot3": (8.5, 0.75), "robot2": (11.0, 0.75)}
         return Posts(relays={name: post for name, post in posts.items() if name in situation.robots})
 """
-
-
-def corridor(width_m):
-    """It ends in a hall at x = 20 m."""
-    return [(0, 0), (26, 0), (26, 6), (20, 6), (20, width_m), (0, width_m)]
 
 
 @cache

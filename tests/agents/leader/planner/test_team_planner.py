@@ -1,7 +1,6 @@
 """The planning job: whichever policy chooses the goals, these hold."""
 
 from dataclasses import replace
-from functools import cache
 
 import numpy as np
 import pytest
@@ -9,31 +8,22 @@ from msgspec import structs
 
 from agents.belief.locating.target_set import TargetSet
 from agents.core.plug_ins import PolicyChoice
-from agents.peer.composition import Casting
 from agents.peer.planners import planner_for
 from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.world.world import World
 from protocol.messages import Placement, Plan
-from tests.agents.thesis.stages.test_motion_planner import BASE, HALL, check_certified, make_planner, stand
+from tests.agents.leader.planner.plans import cast, plan
+from tests.agents.thesis.stages.planned_motions import BASE, HALL, check_certified, stand
 from tests.missions import WHOLE_DEPLOYMENTS
 from tests.plan_requests import make_request
 
 ROOM = ((10.0, 11.0),)
 
 
-@cache
-def cast(**settings):
-    return Casting(structs.replace(make_planner(HALL)[1], **settings), HALL)
-
-
 @pytest.fixture(params=[{}, WHOLE_DEPLOYMENTS], ids=["foresight", "deployments"])
 def team(request):
     return cast(**request.param)
-
-
-def plan(team, onset, *target, **fields):
-    return team.team_planner().plan(make_request(team, onset, *target, **fields))
 
 
 def test_what_leads_to_the_goals_is_not_planned_again(team):

@@ -8,15 +8,11 @@ from types import SimpleNamespace
 import pytest
 
 from agents.leader.planner.unblocking import hand_over_posts
-from protocol.messages import Branch, Placement, Plan
-from tests.agents.leader.drives.test_detours import EAST, NORTH_DOOR, SOUTH_DOOR, WEST, kind
+from protocol.messages import Branch
+from tests.agents.leader.drives.blocked_doors import EAST, NORTH_DOOR, SOUTH_DOOR, WEST, kind
+from tests.agents.leader.planner.plans import plan_of
 
 SHUT = (SOUTH_DOOR, NORTH_DOOR)
-
-
-def plan_of(goals, spares=(), **fields):
-    placements = tuple(Placement(robot=name, position=goal, spare=name in spares) for name, goal in goals.items())
-    return Plan(**{"placements": placements, "edges": (), "cost": 0.0, "relays_needed": 1} | fields)
 
 
 def hand_over(plan, places, blocked=SHUT):

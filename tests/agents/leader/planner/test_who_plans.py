@@ -17,41 +17,21 @@ from agents.leader.covering.covering import Covering, is_left_behind
 from agents.leader.planner.going_back import find_good_place, has_driven_out
 from agents.leader.planner.leash import hold_on_leash
 from agents.leader.planner.mender import close_gap
-from agents.peer.composition import Casting
 from agents.policies.assignment import assign, rebuild
 from agents.policies.request import PlanMemory, Rung
 from agents.policies.robot_modes import STAYS_S, Mode, Transition
-from planning.radio.radio_model import RadioModel
 from tests.agents.belief.links.measured_team import MeasuredTeam
-from tests.agents.leader.covering.test_covering import BASE, CORNER, GOAL
-from tests.agents.thesis.stages.test_motion_planner import stand
-from tests.missions import make_mission
+from tests.agents.leader.covering.corner_floor import BASE, CORNER, GOAL
+from tests.agents.leader.planner.radio_requests import GONE_DB, WALK, ask, at_starts, cast
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.plan_requests import make_request
 
-RADIO = RadioModel(model="path-loss", links="radio", wall_db=18.0)
-WALK = [(6.0, 1.5), (21.3, 2.7), GOAL]
 ONWARD = assign("robot1", Transition.POLICY_PLANS, (22.0, 1.5))
-GONE_DB = -20.0
-
-
-def cast(count=2, speed_m_s=0.3, **changes):
-    starts = [(2.0 + row, 0.7) for row in range(count)]
-    mission = make_mission(BASE, WALK[0], starts, radio=RADIO, robot_speed_m_s=speed_m_s)
-    return Casting(structs.replace(mission, **changes), CORNER)
 
 
 @pytest.fixture(scope="module")
 def team():
     return cast()
-
-
-def ask(team, watch, margins, walk=WALK, **known):
-    return make_request(team, stand(BASE, **watch.places), walk, margins=margins, time_s=watch.now_s, **known)
-
-
-def at_starts(team, **known):
-    starts = {name: team.roadmap.team.starts[name] for name in team.roadmap.team.robots}
-    return make_request(team, stand(BASE, **starts), WALK, **known)
 
 
 @pytest.mark.parametrize("feature", ["second chain", "nodes", "battery", "seventh robot"])

@@ -7,9 +7,8 @@ from msgspec import structs
 
 from agents.core.role import Called
 from protocol.messages import OperatorOrder
+from tests.agents.peer.orders.settings import BEGAN_S, CORRIDOR
 from tests.agents.peer.orders.split_team import ROBOTS, SplitTeam
-from tests.agents.peer.orders.test_signed_orders import BEGAN_S
-from tests.agents.peer.orders.test_split_teams import CORRIDOR
 
 
 def lone_base(keys=None):

@@ -6,7 +6,7 @@ import pytest
 
 from protocol.buses.bus import Received
 from tests.agents.peer.orders.split_team import KEY, ROBOTS, SplitTeam
-from tests.protocol.messages.test_order_fields import order_json
+from tests.protocol.messages.written_orders import order_json
 
 pytestmark = pytest.mark.long
 

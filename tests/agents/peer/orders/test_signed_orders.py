@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import time
-
 import pytest
 from msgspec import structs
 
@@ -13,10 +11,9 @@ from protocol.credentials.identity import Identity
 from protocol.keys import Address
 from protocol.messages import Envelope, LedgerEntry, LedgerReport, OperatorOrder, OrderProof, encode
 from protocol.orders.notary import Notary
+from tests.agents.peer.orders.settings import BEGAN_S
 from tests.agents.peer.orders.split_team import KEY, ROBOTS, VOTERS, SplitTeam
 
-BEGAN_S = float(round(time.time()) + 86_400)
-"""After the keys are made, however long the tests before these take."""
 RUN = f"team-{BEGAN_S:.6f}"
 
 

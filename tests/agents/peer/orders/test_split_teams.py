@@ -16,10 +16,9 @@ from planning.radio.radio_model import RadioModel
 from protocol.election.promises import add_instructions, encode_promise, read_instructions
 from protocol.messages import Authority, Instructed, Instruction, Term
 from protocol.orders.ledger import KEPT, Ledger
+from tests.agents.peer.orders.settings import CORRIDOR
 from tests.agents.peer.orders.split_team import ROBOTS, VOTERS, WALKS, SplitTeam
 from tests.further import further
-
-CORRIDOR = (6.0, -1.0), (7.0, -1.0), (7.0, 4.0), (6.0, 4.0)
 
 
 def is_open(team, voter):

@@ -6,12 +6,10 @@ import math
 import re
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import msgspec
 import numpy as np
 import pytest
-import rerun.blueprint as rrb
 from msgspec import structs
 from PIL import Image
 from rerun.chunk import RrdReader
@@ -25,22 +23,7 @@ from launcher.watch.console.streaming import UNTOLD
 from planning.environment import Environment
 from protocol.messages import DrivingReport, EstimateReport, MemberWay, OrderedMotion
 from tests.agents.reporting.recording import synthetic_mission as synthetic
-
-Row = tuple[float | None, Any]
-
-
-def rows(file: Path, entity: str, component: str) -> list[Row]:
-    """(run_time or None where static, list of instances) of one component, by time: read without any code of ours."""
-    found: list[Row] = []
-    for chunk in RrdReader(file).stream().filter(content=entity, components=component):
-        batch = chunk.to_record_batch()
-        values = batch.column(component).to_pylist()
-        if chunk.is_static:
-            found += [(None, value) for value in values]
-        else:
-            times = batch.column("run_time").cast("int64").to_pylist()
-            found += [(time_ns * 1e-9, value) for time_ns, value in zip(times, values, strict=True)]
-    return sorted(found, key=lambda row: -1.0 if row[0] is None else row[0])
+from tests.agents.reporting.recording.recorded_rows import rows, views
 
 
 def everything() -> Iterator[tuple[float, str, AnyRecord]]:
@@ -82,11 +65,6 @@ def test_the_recording_brings_its_own_layout_and_two_timelines(file: Path) -> No
     (recording,) = reader.recordings()
     assert (recording.application_id, recording.recording_id) == ("sightline", "run")
     assert {name for chunk in reader.stream() for name in chunk.timeline_names} == {"run_time", "wall_time"}
-
-
-def views(part: Any) -> list[rrb.View]:
-    """The views in a part of a layout."""
-    return [part] if isinstance(part, rrb.View) else [view for inner in part.contents for view in views(inner)]
 
 
 def test_the_layout_opens_on_what_a_user_wants_and_keeps_the_rest_in_other_tabs() -> None:

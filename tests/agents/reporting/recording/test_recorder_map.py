@@ -16,7 +16,7 @@ from agents.reporting.recording.recorder_style import FRONTIER
 from planning.radio.radio_model import RadioModel
 from protocol.messages import CoverageReport, MapCorrections
 from tests.agents.reporting.recording import synthetic_mission as synthetic
-from tests.agents.reporting.recording.test_recorder import rows
+from tests.agents.reporting.recording.recorded_rows import rows
 from tests.corrected_maps import CART, CHANGED, HALF_EXPLORED, NO_PLAN, PLAN
 
 

@@ -12,9 +12,9 @@ from agents.reporting.recording.located_records import with_locations
 from agents.reporting.recording.recorder import RerunRecorder
 from launcher.review.judging.storage.recordings import read_records
 from protocol.messages import ChainReport, RouterStatus
-from tests.agents.reporting.recording.test_recorder import rows
+from tests.agents.reporting.recording.recorded_rows import rows
 from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, upwards, walks
-from tests.launcher.review.pages.test_storey_pages import CART
+from tests.launcher.review.pages.made_runs import CART
 from tests.missions import make_mission
 from tests.stepped_estimates import KITLESS, TRACK
 

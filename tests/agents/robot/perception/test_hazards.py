@@ -11,8 +11,7 @@ from msgspec import structs
 
 import maps
 from agents.belief.locating.announced_place import AnnouncedPlace
-from agents.belief.locating.latest_ranges import LatestRanges, ReadRange, read_receding
-from agents.belief.locating.shared_estimate import SharedEstimate
+from agents.belief.locating.latest_ranges import read_receding
 from agents.belief.locating.sighted_set import AgentSight
 from agents.belief.locating.walked_region import WalkedRegion
 from agents.belief.tracking.track import ParticleTrack
@@ -28,6 +27,7 @@ from planning.environment.ray_cast import cast_rays
 from planning.paths.corner_paths import list_corners
 from planning.paths.geodesic import GeodesicMap
 from planning.radio.radio_model import RadioModel
+from tests.agents.robot.perception.estimates import estimate_with
 from tests.agents.robot.perception.views import feed, make_view
 from tests.campaigns.manoeuvres import write_manoeuvre
 from tests.missions import hazard_finder, steered_body
@@ -35,12 +35,6 @@ from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
 from tests.small_building import HOUSE, house_floor
 
 OPEN = Environment([(-6, -6), (6, -6), (6, 6), (-6, 6)])
-
-
-def estimate_with(last_anchor=(5.0, 0.0), newest_s=0.0, **fields):
-    """A shared estimate whose last range was measured from an anchor. The default one sees round the tests' corner."""
-    last = LatestRanges((ReadRange("robot2", newest_s, last_anchor, 3.0, 0.1),))
-    return Mock(SharedEstimate, newest_s=newest_s, latest=lambda *_: last, **fields)
 
 
 def hazards_of(finder, room, position, mission, now_s):

@@ -13,7 +13,7 @@ from agents.robot.perception.ranged_hazards import RangedHazards
 from agents.robot.perception.vicinity import Vicinity
 from planning.environment import Environment
 from planning.paths.corner_paths import list_corners
-from tests.agents.robot.perception.test_hazards import estimate_with
+from tests.agents.robot.perception.estimates import estimate_with
 from tests.planning.guard.scenes import BODY, MISSION, permitted, scene_of
 
 BEND = Environment([(-9, -1), (6, -1), (6, 12), (4, 12), (4, 1), (-9, 1)])

@@ -9,8 +9,7 @@ from agents.simulated.bodies.differential import DifferentialDriver
 from planning.environment import Environment
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, box
 from tests.further import further
-from tests.launcher.describe.starter.test_narrow_doors import rooms
-from tests.launcher.describe.starter.test_places import floor_of
+from tests.launcher.describe.starter.floors import floor_of, rooms
 
 CORNER = Environment([(0, 0), (10, 0), (10, 12), (7, 12), (7, 3), (0, 3)])
 

@@ -22,7 +22,7 @@ from planning.world.doorways import find_doors
 from protocol.election.roster import Roster
 from protocol.messages import Authority, GroundReport
 from tests.agents.leader.reservations.ground_model import overlap_m
-from tests.planning.buildings.test_unfolding import STOREYS, STRAIGHT
+from tests.planning.buildings.straight_flight import STOREYS, STRAIGHT
 from tests.small_building import HOUSE, house_floor
 from tests.tower import LOWER_FLIGHT, at, tower
 

@@ -5,15 +5,14 @@ from types import SimpleNamespace
 
 import numpy as np
 
-from agents.robot.steering.snapshot import PersonForecast, Teammate, standing_at
+from agents.robot.steering.snapshot import Teammate, standing_at
 from agents.robot.steering.terms import behind_door, in_doorway, near_passer_by, parked_in_door
 from planning.environment import Environment
-from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S, STEPS
+from planning.steering.rollouts import STEPS
 from planning.world.doorways import find_doors
+from tests.agents.robot.steering.forecasts import walking
 from tests.campaigns.healing import DOOR
 from tests.planning.guard.scenes import BODY
-
-TIMES_S = STEP_S * np.arange(STEPS)
 
 
 def rollouts_along_x(aside_m, **snapshot):
@@ -21,14 +20,6 @@ def rollouts_along_x(aside_m, **snapshot):
     tracks[:, :, 0] = np.linspace(-1.0, 1.0, STEPS + 1)
     tracks[:, :, 1] = np.array(aside_m)[:, None]
     return SimpleNamespace(snapshot=SimpleNamespace(**snapshot), tracks=tracks, body=BODY)
-
-
-def walking(start, velocity, top_m_s=1.3):
-    """The forecast of somebody who walks straight on."""
-    moments, steps = (start + np.outer(times_s, velocity) for times_s in (MOMENT_S * np.arange(MOMENTS), TIMES_S))
-    return PersonForecast(
-        moments[None], np.hstack([steps, np.tile([0.0, 0.0, 0.0, 0.0, top_m_s, 0.0], (STEPS, 1))]), 0.2
-    )
 
 
 def test_a_robot_keeps_out_of_the_lane_of_a_passer_by():

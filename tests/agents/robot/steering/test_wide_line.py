@@ -9,7 +9,7 @@ import shapely
 from agents.robot.steering.wide_line import Berth, find_berths, swing_wide
 from planning.paths.polyline import walk
 from planning.steering.window import measure_clearances
-from tests.agents.robot.steering.test_terms import walking
+from tests.agents.robot.steering.forecasts import walking
 from tests.planning.guard.scenes import hazard_at, scene_of
 
 CLEAR_M = 0.5

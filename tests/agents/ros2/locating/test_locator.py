@@ -8,7 +8,7 @@ from agents.driver import Pose
 from agents.ros2.locating.locator import Locator
 from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
-from tests.agents.ros2.locating.test_transforms import said
+from tests.agents.ros2.locating.transform_messages import said
 from tests.agents.ros2.stand_ins import EXAMPLE, Domain, TruthfulAmcl
 
 TF = "tf2_msgs/TFMessage"

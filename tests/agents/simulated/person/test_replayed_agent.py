@@ -13,7 +13,7 @@ from agents.simulated.person.replayed_agent import ReplayedAgent
 from protocol.messages import GoalReply, Intent
 from tests.agents.conftest import make_mission
 from tests.agents.life import Life
-from tests.agents.simulated.person.test_tracked_agent import ask
+from tests.agents.simulated.person.walks import ask
 
 TRACK = ((2.0, 1.0, 1.0), (4.0, 1.8, 1.0), (4.35, 1.8, 1.1), (6.0, 1.8, 1.1), (8.0, 1.5, 1.7), (9.0, 1.0, 1.7))
 

@@ -5,16 +5,15 @@ from msgspec import structs
 
 from agents.core.composite_role import Mind
 from agents.core.records import Track
-from agents.core.role import Heard
 from agents.mission import Behaviour, Mission, OnDemand, Scripted, Wandering
 from agents.simulated.person.behaviour import begin
 from agents.simulated.person.tracked_agent import REMEMBERED_GOALS
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
-from protocol.keys import Address
-from protocol.messages import Envelope, Goal, GoalReply, Heartbeat, Intent, Point
+from protocol.messages import GoalReply, Heartbeat, Intent, Point
 from tests.agents.conftest import make_mission
 from tests.agents.life import Life
+from tests.agents.simulated.person.walks import ask
 from tests.missions import passing_of, walker_of
 
 START = (1.0, 1.0)
@@ -26,12 +25,6 @@ def walk(corner: Environment, behaviour: Behaviour) -> Life:
     passing = passing_of(mission, corner, free)
     agent = walker_of(mission, free, GeodesicMap(free), begin(mission.behaviour, mission.seed, free), passing)
     return Life(Mind([agent]), START, mission.agent_speed_m_s)
-
-
-def ask(goal: Point, correlation: str, operator: str = "anna") -> Heard:
-    body = Goal(goal=goal, correlation=correlation)
-    envelope = Envelope(sender=operator, incarnation=0, sequence=0, sent_at_s=0.0, body=body)
-    return Heard(Address("team", operator, "goal", operator=True), envelope)
 
 
 def replies(life: Life) -> list[GoalReply]:

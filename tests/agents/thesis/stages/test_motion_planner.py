@@ -7,64 +7,24 @@ from dataclasses import replace
 
 import numpy as np
 import pytest
-from msgspec import structs
 
-from agents.belief.team.motion_message import end_stage, to_schedule
+from agents.belief.team.motion_message import end_stage
 from agents.leader.planner.result import Option
-from agents.mission import Mission, RosterEntry
 from agents.policies.whereabouts import announce
 from agents.thesis.deployments.assignment import assign
-from agents.thesis.stages.certificate_judge import certificate_judge
-from agents.thesis.stages.motion_planner import MotionPlanner
-from agents.thesis.stages.movement_authority import MovementAuthority, Onset
-from planning.certificate import certify
+from agents.thesis.stages.movement_authority import MovementAuthority
 from planning.environment import Environment
 from planning.environment.connectivity import connected
-from planning.placements.compiled_map import CompiledMap
 from planning.radio.radio_model import RadioModel
 from protocol.messages import OrderedMotion, Point, Progress
-from tests.agents.conftest import make_mission
-
-HALL = Environment([(0, 0), (20, 0), (20, 4), (12, 4), (12, 12), (8, 12), (8, 4), (0, 4)], name="hall")
-"""A corridor of 20 m, 4 m wide, with a room of its own width up in the middle."""
+from tests.agents.thesis.stages.planned_motions import BASE, HALL, check_certified, make_planner, stand
 
 ALLEY = Environment([(0, 0), (20, 0), (20, 0.7), (0, 0.7)], name="alley")
 """Too narrow for two to pass."""
 
-BASE = (1.0, 1.0)
-
-IDEAL = RadioModel()
-
-
-def make_planner(
-    environment: Environment, base: Point = BASE, robots: int = 3, radio: RadioModel = IDEAL
-) -> tuple[MotionPlanner, Mission]:
-    mission = make_mission()
-    mission = structs.replace(
-        mission,
-        motion="stages",
-        radio=radio,
-        roster=(
-            structs.replace(mission.base_station, start=base),
-            mission.tracked_agent,
-            *(RosterEntry(name=f"robot{n}", role="robot", start=base) for n in range(1, robots + 1)),
-        ),
-    )
-    graph = CompiledMap(environment, "inflection", 0.2, containing=base).point_placements(None)
-    return MotionPlanner(mission, environment, graph, certificate_judge(mission, environment)), mission
-
-
-def stand(base: Point, **robots: Point) -> Onset:
-    return Onset(0, 0, 0, {"base": base, **robots})
-
 
 def places_at_last(motion: OrderedMotion) -> dict[str, Point]:
     return {way.member: way.waypoints[-1] for way in motion.ways if way.scheduled}
-
-
-def check_certified(motion: OrderedMotion, environment: Environment, ends: tuple[str, ...] | None) -> None:
-    certificate = certify(to_schedule(motion), environment, ends=ends or None, links=[] if ends == () else None)
-    assert certificate.valid, certificate.violations[0].text
 
 
 def test_a_motion_is_one_network_with_the_next_moments_of_the_agent() -> None:

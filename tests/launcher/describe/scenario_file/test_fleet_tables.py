@@ -9,7 +9,7 @@ from launcher.describe.scenario_file.fleet_reach import describe_reach
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 from protocol.messages import MemberWay, OrderedMotion
-from tests.planning.motion.test_sizes import FLOOR
+from tests.planning.motion.floors import FLOOR
 
 TEAM = """map = "floor.json"
 [base]

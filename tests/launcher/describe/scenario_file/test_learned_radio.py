@@ -13,7 +13,7 @@ from launcher.describe.scenario_file.radio_table import radio_model
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from planning.radio.radio_model import RadioModel
 from planning.space import ONE_FLOOR
-from tests.launcher.describe.scenario_file.test_radio_table import read
+from tests.launcher.describe.scenario_file.radio_scenario import read
 
 KNOWN = replace(RadioModel().known, wall_db=11.5, places=((11.25, -0.75, 18.5), (123456.75, 0.75, -1.0)), readings=412)
 BY_RADIO = '[radio]\nmodel = "path-loss"\nlinks = "radio"\n'

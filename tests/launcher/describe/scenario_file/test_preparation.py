@@ -22,7 +22,7 @@ from launcher.describe.starter.map_origin import to_save
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
 from tests.further import further
-from tests.launcher.simulate.virtual_team.test_simulation import digest
+from tests.launcher.simulate.virtual_team.corner_missions import digest
 from tests.planning.map_files.grids import write_grid
 
 

@@ -6,25 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from launcher.describe.scenario_file.radio_table import Radio, radio_model
-from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
+from launcher.describe.scenario_file.radio_table import radio_model
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from planning.radio.radio_model import RadioModel
-
-SCENARIO = """
-map = "room3"
-[base]
-position = [10.0, 36.0]
-[agent]
-start = [14.0, 36.0]
-[robots]
-count = 2
-"""
-
-
-def read(folder: Path, tables: str) -> Radio:
-    file = folder / "radios.toml"
-    file.write_text(SCENARIO + tables, encoding="utf-8")
-    return read_scenario(file).radio
+from tests.launcher.describe.scenario_file.radio_scenario import read
 
 
 def test_the_table_becomes_the_model(tmp_path: Path) -> None:

@@ -1,47 +1,15 @@
 """Scenarios with storeys: how positions are read, and what `check` refuses or warns of."""
 
-import json
-
 import pytest
 
 from agents.leader.batteries.chargers import survey
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 from planning.plane import PITCH_M
+from tests.launcher.describe.scenario_file.house_scenario import STAIRS, write
 
-HOUSE = """
-[storeys.ground]
-map = "floor.json"
-[storeys.first]
-map = "floor.json"
-[[stairs]]
-ends = [[8.0, 2.0, "ground"], [8.0, 6.0, "first"]]
-[base]
-position = [1.0, 1.0]
-[agent]
-start = [3.0, 1.0]
-behaviour = "script"
-goals = [[2.0, 7.0, "first"]]
-[robots]
-count = 4
-climbs = true
-[radio]
-model = "sight"
-"""
-
-STAIRS = '[[stairs]]\nends = [[8.0, 2.0, "ground"], [8.0, 6.0, "first"]]\n'
 LIFT = "[base]", "[[lifts]]\noutline = [[4, 5], [6, 5], [6, 7], [4, 7]]\n[base]"
 STAYS = 'goals = [[2.0, 7.0, "first"]]', "goals = [[2.0, 7.0]]"
-
-
-def write(folder, *changes):
-    (folder / "floor.json").write_text(json.dumps({"outer": [[0, 0], [10, 0], [10, 8], [0, 8]]}))
-    text = HOUSE
-    for old, new in zip(changes[::2], changes[1::2], strict=True):
-        assert old in text
-        text = text.replace(old, new)
-    (folder / "house.toml").write_text(text)
-    return folder / "house.toml"
 
 
 def test_a_position_is_on_the_storey_that_it_names_and_else_on_the_first(tmp_path):

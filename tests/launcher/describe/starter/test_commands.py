@@ -12,7 +12,7 @@ import pytest
 from PIL import Image, ImageDraw
 
 from launcher.describe.starter.first_scenario import is_bare_map, open_scenario
-from tests.launcher.test_cli import refusal, sightline
+from tests.launcher.command_line import refusal, sightline
 from tests.places import ROOT
 
 HALL = json.dumps({"outer": [[0, 0], [14, 0], [14, 6], [0, 6]]})

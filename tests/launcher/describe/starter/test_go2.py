@@ -16,9 +16,8 @@ from launcher.describe.scenario_file.preparation import make_mission, prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
 from tests.campaigns.keeping_up.go2 import follow_walker
 from tests.campaigns.keeping_up.queues import WALKS_M_S
-from tests.launcher.describe.starter.test_places import offices
-from tests.launcher.describe.starter.test_profiles import FILE, read
-from tests.launcher.describe.starter.test_ros_profiles import options_of
+from tests.launcher.describe.starter.floors import offices
+from tests.launcher.describe.starter.profile_scenarios import FILE, options_of, read
 from tests.places import ROOT
 
 ONE_DOMAIN = 'profile = "go2"\ndriver = "ros2"\noptions.zenoh_router = "tcp/127.0.0.1:7447"\n'

@@ -17,9 +17,8 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.map_files.grid_writer import write_grid
 from tests.further import FURTHER, further
-from tests.launcher.describe.starter.test_places import floor_of
-from tests.launcher.describe.starter.test_profiles import read
-from tests.launcher.describe.starter.test_ros_profiles import with_one_line
+from tests.launcher.describe.starter.floors import floor_of, rooms
+from tests.launcher.describe.starter.profile_scenarios import read, with_one_line
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
 
@@ -54,12 +53,6 @@ agent.start = [4.6, 4.3]
 agent.behaviour = "goals"
 robots = {{ starts = [[2.45, 1.0]], profile = "{profile}", footprint = [], scanner = true, pose_noise_m = 0.02 }}
 """
-
-
-def rooms(door_m, aside_m=0.0):
-    """Three rooms in a row from south to north. The middle of the first door is at (2.45, 2.3) m, plus ``aside_m``."""
-    doors = [shapely.Point(x + aside_m, y).buffer(0.5 * door_m, cap_style="square") for x, y in ((2.45, 2.3), (1, 4.7))]
-    return shapely.union_all([*(shapely.box(0.0, south, 5.0, south + 2.2) for south in (0.0, 2.4, 4.8)), *doors])
 
 
 def prepared(folder, profile, plan, true=None, more="", duration_s=14.0, goal=(4.4, 5.9), robots="", scenario=SCENARIO):

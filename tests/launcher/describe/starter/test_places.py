@@ -14,18 +14,7 @@ from launcher.describe.starter.first_scenario import OpenedScenario, read_bare_m
 from launcher.describe.starter.kinds import GENERIC, KINDS, OfferedKind
 from launcher.describe.starter.places import describe_doors, judge_base, judge_start
 from planning.environment import Environment
-
-
-def floor_of(shape: shapely.Polygon) -> Environment:
-    return Environment(shape.exterior.coords, [hole.coords for hole in shape.interiors])
-
-
-def offices(door_m: float, corridor_m: float = 2.0, rooms: int = 3) -> Environment:
-    """A corridor along the x axis, and rooms of 6 m by 7 m north of it, each larger than the corridor."""
-    parts = [shapely.box(0.0, -corridor_m, 6.2 * rooms, 0.0)]
-    for west in 6.2 * np.arange(rooms):
-        parts += [shapely.box(west, 0.2, west + 6.0, 7.2), shapely.box(west + 2.0, -0.1, west + 2.0 + door_m, 0.3)]
-    return floor_of(shapely.union_all(parts))
+from tests.launcher.describe.starter.floors import floor_of, offices
 
 
 def start_on(floor: Environment, kind: OfferedKind = GENERIC, count: int | None = None) -> OpenedScenario:

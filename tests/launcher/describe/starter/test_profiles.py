@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from pathlib import Path
 
 import pytest
 
@@ -12,20 +11,13 @@ from agents.peer.planners import roadmap_for
 from launcher.describe.scenario_file.fleet_reach import warn_of_doors
 from launcher.describe.scenario_file.ground import Ground
 from launcher.describe.scenario_file.preparation import make_mission, prepare
-from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario
+from launcher.describe.scenario_file.scenario import ScenarioFault
 from planning.world.world import World
-from tests.launcher.describe.starter.test_places import offices
+from tests.launcher.describe.starter.floors import offices
+from tests.launcher.describe.starter.profile_scenarios import FILE, read
 from tests.places import ROOT
 
 CORNERS = "[ [0.4, 0.3], [-0.4, 0.3], [-0.4, -0.3], [0.4, -0.3] ]"
-FILE = Path("trial.toml")
-HEAD = (
-    'map = "floor.json"\nbase.position = [1, -1]\nagent = { start = [9, -1], speed_m_s = 1.3 }\n[robots]\ncount = 3\n'
-)
-
-
-def read(robots: str) -> Scenario:
-    return parse_scenario(HEAD + robots, FILE)
 
 
 def test_a_robots_keys_go_before_its_profile_and_that_before_the_teams() -> None:

@@ -15,24 +15,10 @@ from agents.hardware.profiles import PROFILES
 from agents.ros2.battery_state import battery_of
 from agents.ros2.commands import VelocityCommands
 from agents.ros2.messages import message
-from agents.ros2.options import Ros2Options
-from launcher.describe.scenario_file.drivers import checked_drivers
-from launcher.describe.scenario_file.scenario import Scenario, parse_scenario
-from launcher.describe.starter.kinds import KINDS
-from launcher.describe.starter.scenario_text import write_scenario
 from planning.guard.limits import CRAWL_M_S
 from planning.world.door_radii import DOOR_MARGIN_M
 from tests.agents.ros2.stand_ins import FakeNode
-from tests.launcher.describe.starter.test_profiles import FILE, read
-
-
-def options_of(scenario: Scenario) -> list[Ros2Options]:
-    return [Ros2Options(name, **choice.options) for name, choice in checked_drivers(FILE, scenario).items()]
-
-
-def with_one_line(profile: str) -> Scenario:
-    text = write_scenario("room1", (5.0, 10.0), (8.0, 10.0), KINDS[profile], 1)
-    return parse_scenario(text.replace("[robots]\n", '[robots]\ndriver = "ros2"\n'), FILE)
+from tests.launcher.describe.starter.profile_scenarios import options_of, read, with_one_line
 
 
 def test_one_line_connects_a_turtlebot_as_it_is_sold() -> None:

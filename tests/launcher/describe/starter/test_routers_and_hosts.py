@@ -16,7 +16,7 @@ from launcher.describe.scenario_file.scenario import read_scenario
 from launcher.describe.starter.first_scenario import open_scenario
 from launcher.simulate.sizing.reach import ChainReach
 from launcher.simulate.sizing.weak_walk import with_weak_walk
-from tests.launcher.test_cli import refusal, sightline
+from tests.launcher.command_line import refusal, sightline
 
 DOORS = [(5.0, 1.0), (10.0, 3.0), (15.0, 1.0)]
 WALLS = [shapely.box(x - 0.1, 0, x + 0.1, 4) - shapely.box(x - 1, y - 0.5, x + 1, y + 0.5) for x, y in DOORS]

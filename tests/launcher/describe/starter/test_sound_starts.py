@@ -25,7 +25,7 @@ from launcher.describe.starter.radios import RADIOS
 from launcher.describe.starter.storey_starts import with_starts
 from launcher.simulate.evaluation.floors import read_floor
 from tests.further import FURTHER, further
-from tests.launcher.describe.starter.test_places import floor_of, offices
+from tests.launcher.describe.starter.floors import floor_of, offices
 
 STOREYS = "low", "middle", "top"
 

@@ -1,7 +1,5 @@
 """A finished recording tells a mission by itself, and says the same as the review's figures."""
 
-from itertools import groupby
-
 import numpy as np
 import pytest
 from msgspec import structs
@@ -9,47 +7,17 @@ from msgspec import structs
 from agents.core.advice_text import INTERRUPTED
 from agents.core.records import Advised, MaydaySent, Mishap, Told
 from agents.mission import RosterEntry
-from agents.reporting.recording.recorder import RerunRecorder
 from agents.reporting.recording.recorder_layout import lay_out_views
 from agents.reporting.recording.recorder_legend import list_entries
-from launcher.review.judging.account import record_account
-from launcher.review.judging.report import measure
-from launcher.review.trace.mission_trace import MissionTrace
-from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import ChainReport, EstimateReport
-from tests.agents.reporting.recording.test_recorder import rows, views
+from tests.agents.reporting.recording.recorded_rows import rows, views
+from tests.launcher.review.judging.finished_recording import BASE, CORNER, events, finish, texts
 from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, walks
 from tests.missions import make_mission
 
-CORNER = Environment([(0, 0), (10, 0), (10, 10), (8, 10), (8, 2), (0, 2)])
-BASE = (1.0, 1.0)
 PERSON = (9.0, 9.0)
 BEND = (9.0, 1.0)
-
-
-def finish(folder, mission, floor, records):
-    file = folder / "run.rrd"
-    trace = MissionTrace.of(records, mission, 10.0)
-    recorder = RerunRecorder(file, team="team", recording_id="run", peer="simulation")
-    metrics = measure(trace, floor)
-    recorder.know(mission, floor)
-    recorder.know_truth(mission, None, draws=False)
-    for record in sorted(records, key=lambda entry: entry[0]):
-        recorder.record(*record)
-    record_account(recorder, mission, floor, trace, metrics)
-    recorder.close()
-    return file, metrics
-
-
-def texts(file, entity, component="StateChange:state"):
-    return [(at_s and round(at_s, 2), text) for at_s, row in rows(file, entity, component) for text in row or ()]
-
-
-def events(file, kind):
-    """The rows of one moment are one event."""
-    moments = groupby(texts(file, f"/events/{kind}", "TextLog:text"), key=lambda row: row[0])
-    return [(at_s, " ".join(text.strip() for _, text in lines)) for at_s, lines in moments]
 
 
 def test_a_dead_relay_is_an_event_with_its_cause_and_who_mended_it(tmp_path):

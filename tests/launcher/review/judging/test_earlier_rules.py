@@ -9,8 +9,8 @@ from agents.mission import FIRST_RULES, RULES, read_mission, write_mission
 from launcher.review.judging.report import measure
 from launcher.review.judging.text.verdict import tell_verdict
 from launcher.simulate.virtual_team import simulate
-from tests.launcher.review.judging.safety.test_right_of_way import HALL, ramming_trace
-from tests.launcher.review.trace.test_deadlocks import behind, trace_of
+from tests.launcher.review.judging.safety.ramming import HALL, ramming_trace
+from tests.launcher.review.trace.waiting_robots import behind, trace_of
 from tests.missions import make_mission
 
 

@@ -17,7 +17,7 @@ from launcher.review.judging.report import measure, sample
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.test_report import CORNER, tracks
+from tests.launcher.review.judging.made_traces import CORNER, tracks
 
 
 class Kept(NullRecorder):

@@ -9,7 +9,7 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.text.figure_text import tell_figures
 from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
-from tests.launcher.review.judging.test_report import judge, tracks
+from tests.launcher.review.judging.made_traces import judge, tracks
 from tests.launcher.review.judging.two_storeys import FIRST, FLIGHT, GROUND, at, estimate, house, upwards, walks
 from tests.missions import make_mission
 

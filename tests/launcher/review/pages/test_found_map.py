@@ -10,7 +10,7 @@ from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.run_page import RunPage
 from protocol.messages import MapCorrections
 from tests.corrected_maps import CART, CHANGED, HALF_EXPLORED, NO_PLAN, PLAN
-from tests.launcher.review.pages.test_run_page import a_mission, a_run
+from tests.launcher.review.pages.made_runs import a_mission, a_run
 from tests.launcher.review.pages.whole_page import WholePage
 
 

@@ -21,10 +21,9 @@ from launcher.review.judging.report import measure
 from launcher.review.pages import moving_picture
 from launcher.review.pages.moving_picture import BAND, WIDTH, MovingPicture
 from launcher.review.trace.mission_trace import MissionTrace
-from tests.launcher.review.judging.test_report import tracks
+from tests.launcher.review.judging.made_traces import tracks
 from tests.launcher.review.judging.two_storeys import house
-from tests.launcher.review.pages.test_run_page import a_mission, a_run, a_run_with_steps
-from tests.launcher.review.pages.test_storey_pages import way
+from tests.launcher.review.pages.made_runs import a_mission, a_run, a_run_with_steps, way
 from tests.missions import make_mission
 from tests.promises.commits import FOLDERS
 

@@ -19,8 +19,8 @@ from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.test_report import CORNER
-from tests.launcher.review.pages.test_run_page import a_mission
+from tests.launcher.review.judging.made_traces import CORNER
+from tests.launcher.review.pages.made_runs import a_mission
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.launcher.watch.console.page.conftest import browser, page
 from tests.named_floor import named_floor

@@ -16,8 +16,8 @@ from launcher.review.trace.mission_trace import MissionTrace
 from launcher.run.live.observer import PeerStatus, Status
 from planning.environment.named_rooms import Room
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.test_report import CORNER
-from tests.launcher.review.pages.test_run_page import a_mission
+from tests.launcher.review.judging.made_traces import CORNER
+from tests.launcher.review.pages.made_runs import a_mission
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.named_floor import ODD_NAMES, named_floor
 from tests.terminal_text import panel_of

@@ -9,45 +9,14 @@ import pytest
 from msgspec import structs
 from typer.testing import CliRunner
 
-from agents.core.records import LogLine, Mishap, Told
-from agents.mission import Mission
 from launcher.cli import app
 from launcher.review.judging.conclusion import MeasuredRun
-from launcher.review.judging.report import measure
 from launcher.review.pages.break_cards import MOST_PICTURED
 from launcher.review.pages.run_page import RunPage
-from launcher.review.trace.mission_trace import MissionTrace
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.locating.test_report_estimate import an_estimate
-from tests.launcher.review.judging.test_report import CORNER, Records, decide, shown, tracks
+from tests.launcher.review.judging.made_traces import CORNER, Records, shown, tracks
+from tests.launcher.review.pages.made_runs import HOSTILE, a_mission, a_run, a_run_with_steps
 from tests.launcher.review.pages.whole_page import WholePage
-from tests.launcher.review.trace.test_leader_terms import killed_leader
-from tests.stepped_estimates import KITLESS, LOST
-
-HOSTILE = "</style><script>alert(1)</script><img src=x onerror=alert(1)>"
-
-
-def a_mission() -> Records:
-    """The leader is killed from 5 s to 9 s, which breaks the chain, and somebody's texts are hostile."""
-    records = [*killed_leader(), *tracks("base", (3.0, 9.0), end_s=4.9), *tracks("base", (3.0, 9.0), 9.0, 12.0)]
-    records += tracks("agent", lambda time_s: (1.0 + 0.1 * time_s, 1.0), end_s=12.0)
-    records += [*tracks("robot1", (2.0, 9.0), end_s=12.0), *tracks("robot2", (3.0, 8.0), end_s=12.0)]
-    records += [decide(2.0, 1, ("robot1",), changed=True)]
-    records += [(0.5 * beat, "robot1", an_estimate(0.5 * beat)) for beat in range(1, 24)]
-    records += [(8.0, "robot1", LogLine(level="error", text=HOSTILE))]
-    return [*records, (9.0, "launcher", Mishap(kind="crash", who=("robot2",), text=HOSTILE))]
-
-
-def a_run(records: Records, mission: Mission | None = None) -> MeasuredRun:
-    mission = mission or structs.replace(make_mission(), announces=False)
-    trace = MissionTrace.of(records, mission, 12.0)
-    return MeasuredRun(mission, CORNER, trace, measure(trace, CORNER))
-
-
-def a_run_with_steps() -> MeasuredRun:
-    """The track is lost from 4 s to 8 s."""
-    told = [(float(at_s), "base", Told(body=LOST if 4 <= at_s < 8 else KITLESS)) for at_s in range(12)]
-    return a_run([*a_mission(), *told], structs.replace(make_mission(), announces=False, steps=True))
 
 
 def test_the_page_has_the_likely_rooms_and_leaves_a_gap_where_the_track_was_lost() -> None:

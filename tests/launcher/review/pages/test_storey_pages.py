@@ -13,18 +13,11 @@ from launcher.review.judging.report import measure
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
-from protocol.messages import MapCorrections
 from tests.corrected_maps import box
-from tests.launcher.review.judging.two_storeys import FIRST, GROUND, at, estimate, house, upwards, walks
+from tests.launcher.review.judging.two_storeys import FIRST, GROUND, at, estimate, house, walks
+from tests.launcher.review.pages.made_runs import CART, way
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.missions import make_mission
-
-CART = MapCorrections(revision=(1, 1), areas=(box("obstacle", *at(5.0, 5.0, FIRST), *at(6.0, 6.0, FIRST)),))
-
-
-def way(time_s):
-    """Up the stairs, and then out of their sight."""
-    return upwards(3.03 + time_s) if time_s < 6.0 else at(9.03, time_s - 4.0, FIRST)
 
 
 @pytest.mark.parametrize("more", [[], [(1.0, "base", Told(body=CART))]])

@@ -13,7 +13,7 @@ from launcher.review.survey.survey_sentences import describe_survey
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Alarm, AlarmReport
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.test_report import CORNER
+from tests.launcher.review.judging.made_traces import CORNER
 from tests.promises.commits import FOLDERS
 
 

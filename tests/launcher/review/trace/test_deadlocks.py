@@ -4,21 +4,15 @@ from random import Random
 
 import pytest
 
-from agents.core.records import Charge, Track
+from agents.core.records import Charge
 from launcher.review.judging.report import measure
 from launcher.review.judging.text.figure_text import tell_figures
 from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.trace.deadlocks import describe_deadlock, find_deadlocks
-from launcher.review.trace.mission_trace import MissionTrace
-from planning.environment import Environment
-from planning.environment.named_rooms import Room
-from planning.space import ONE_FLOOR
 from protocol.messages import DrivingReport
 from tests.launcher.review.judging.two_storeys import FIRST, at, house
-from tests.missions import make_mission
+from tests.launcher.review.trace.waiting_robots import HALL, behind, trace_of
 
-OUTLINE = [(0, 0), (12, 0), (12, 8), (0, 8)]
-HALL = Environment(OUTLINE).with_rooms([Room("Hall", OUTLINE)])
 RESTS = DrivingReport(activity="resting")
 UNDECIDED = DrivingReport(activity="blocked")
 HOLDS = {
@@ -31,33 +25,12 @@ HOLDS = {
 }
 
 
-def behind(number, activity="blocked"):
-    return DrivingReport(activity=activity, limit="ground", waits_for=f"robot{number}")
-
-
 def in_turn(*reports, tenths=1):
     return lambda tenth: reports[tenth // tenths % len(reports)]
 
 
 def during(first, end, report, otherwise=RESTS):
     return lambda tenth: report if first <= tenth < end else otherwise
-
-
-def trace_of(
-    *robots, place=lambda number, _: (float(number), 2.0), more=(), duration_s=30.0, space=ONE_FLOOR, **settings
-):
-    """Each robot has a report, or a function of the tenth of a second. None stands for no record."""
-    records = list(more)
-    for number, says in enumerate(robots, 1):
-        for tenth in range(round(10 * duration_s)):
-            if (driving := says(tenth) if callable(says) else says) is not None:
-                position = place(number, tenth / 10)
-                track = Track(
-                    role="robot", position=position, velocity=(0, 0), radius_m=0.2, mode="yielding", driving=driving
-                )
-                records.append((tenth / 10 + 0.004 * number, f"robot{number}", track))
-    mission = make_mission((1.0, 1.0), (9.0, 7.0), [(1.0, 2.0)] * len(robots), **settings)
-    return MissionTrace.of(records, mission, duration_s, space=space)
 
 
 def rings(*robots, **settings):

@@ -15,7 +15,7 @@ from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import find_leader_terms
 from launcher.review.trace.recorded_rules import RecordedRules
 from launcher.simulate.virtual_team import simulate
-from tests.launcher.simulate.virtual_team.test_simulation import CORNER, around_the_corner
+from tests.launcher.simulate.virtual_team.corner_missions import CORNER, around_the_corner
 from tests.missions import WHOLE_DEPLOYMENTS
 
 Entry = tuple[float, str, AnyRecord]

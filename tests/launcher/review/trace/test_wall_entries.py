@@ -14,7 +14,7 @@ from planning.environment import Environment
 from protocol.messages import MapCorrections
 from tests.agents.conftest import make_mission
 from tests.corrected_maps import box
-from tests.launcher.review.judging.test_report import tracks
+from tests.launcher.review.judging.made_traces import tracks
 
 HALL = Environment([(0, 0), (10, 0), (10, 6), (0, 6)])
 PANE = Environment(HALL.outer, [shapely.box(5.02, 1, 5.03, 5).exterior.coords])

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from tests.launcher.run.hosts.test_services import SUDO
+from tests.launcher.run.hosts.stand_ins import SUDO
 from tests.places import ROOT
 
 PROGRAMS = {

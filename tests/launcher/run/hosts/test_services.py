@@ -17,8 +17,9 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.run.hosts.services.localiser import write_localiser_map
 from launcher.run.hosts.services.units import write_services
-from tests.launcher.describe.starter.test_places import offices
-from tests.launcher.describe.starter.test_profiles import read
+from tests.launcher.describe.starter.floors import offices
+from tests.launcher.describe.starter.profile_scenarios import read
+from tests.launcher.run.hosts.stand_ins import SUDO
 from tests.places import ROOT
 
 HALL = '{"units": "metres", "outer": [[0, 0], [10, 0], [10, 6], [0, 6]], "holes": []}'
@@ -61,10 +62,6 @@ robot3.options = { namespace = "j100_0003" }
 keys = "keys"
 address = "127.0.0.1"
 hosts = { robot1 = "127.0.0.2", robot2 = "127.0.0.3" }
-"""
-
-SUDO = """#!/bin/sh
-if [ "$1" = tee ]; then cat > "$HOME/${2##*/}"; else echo "$@" >> "$HOME/calls"; fi
 """
 
 

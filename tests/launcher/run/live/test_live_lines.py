@@ -21,7 +21,7 @@ from launcher.run.live.status import draw, shown
 from launcher.terminal import warn
 from planning.environment.building_floor import BuildingRooms
 from protocol.messages import Alarm, ChainReport, LikelyRoom, NearestRadio, OpenCall, ReliefReport, RouterStatus
-from tests.launcher.run.live.test_observer import deployment
+from tests.launcher.run.live.deployments import deployment
 from tests.missions import make_mission
 from tests.named_floor import named_floor
 

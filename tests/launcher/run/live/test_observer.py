@@ -26,13 +26,11 @@ from protocol.messages import (
     Authority,
     ChainLink,
     ChainReport,
-    DeploymentOrder,
     DrivingReport,
     Envelope,
     EstimateReport,
     Heartbeat,
     Intent,
-    Placement,
     Point,
     State,
     VoteRequest,
@@ -40,6 +38,7 @@ from protocol.messages import (
     encode,
     kind_of,
 )
+from tests.launcher.run.live.deployments import deployment
 from tests.terminal_text import panel_of, rows_of
 
 
@@ -58,22 +57,6 @@ def intent(position: Point, goal: Point | None = None) -> Intent:
 
 def place_of(name: str, view: TeamView) -> Point | None:
     return next(peer.position for peer in view.status(0.0).peers if peer.name == name)
-
-
-def deployment(sequence: int, epoch: int = 1) -> DeploymentOrder:
-    return DeploymentOrder(
-        authority=Authority(epoch=epoch, leader="base", sequence=sequence),
-        warrant=Warrant(lease_s=0.8, marks=()),
-        decision=sequence,
-        placements=(
-            Placement(robot="robot1", position=(4.5, 3.5), cell=0),
-            Placement(robot="robot2", position=(1.0, 1.0), spare=True),
-        ),
-        edges=(("base", "robot1"), ("robot1", "agent")),
-        cost=2.0,
-        relays_needed=1,
-        reason="the agent left",
-    )
 
 
 @pytest.fixture

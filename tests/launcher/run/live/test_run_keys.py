@@ -17,7 +17,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.processes.test_run import PATIENCE_S, ROOMS, SCENARIO, SIGHTLINE, processes_of, wait_for
+from tests.processes.live_run import PATIENCE_S, ROOMS, SCENARIO, SIGHTLINE, processes_of, wait_for
 
 pytestmark = [pytest.mark.processes, pytest.mark.skipif(sys.platform != "linux", reason="looks for processes in /proc")]
 

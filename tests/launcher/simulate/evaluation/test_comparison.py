@@ -21,7 +21,7 @@ from launcher.simulate.evaluation.settings import Options, Settings
 from launcher.simulate.evaluation.summary import mean_of
 from launcher.simulate.evaluation.tables import write_tables
 from tests.launcher.review.pages.whole_page import WholePage
-from tests.launcher.simulate.evaluation.test_summary import ONE
+from tests.launcher.simulate.evaluation.results import ONE
 
 MINE = "a_laboratory.with_long_names.policies:LookAhead$1$<b>+alone"
 

@@ -18,7 +18,7 @@ from launcher.simulate.evaluation.losses import split_loss
 from launcher.simulate.evaluation.missions import prepare_cell
 from launcher.simulate.evaluation.outcomes import Outcome
 from launcher.simulate.evaluation.page import ReportPage
-from tests.launcher.plan.test_plan_places import CREW
+from tests.launcher.plan.plan_command import CREW
 
 FIRST_VERSION = """{"state": "", "map": "office", "policy": "foresight", "behaviour": "tour", "team": "k", "robots": 4,
 "seed": 0, "duration_s": 10, "chain": 0.7, "visible": 1, "hindsight": 1, "driven_m": 1, "walked_m": 1, "overlaps": 0,

@@ -15,8 +15,8 @@ from launcher.simulate.evaluation.floors import read_floor
 from launcher.simulate.evaluation.missions import prepare_cell
 from launcher.simulate.evaluation.page import ReportPage
 from launcher.simulate.evaluation.thesis_section import WALK
+from tests.launcher.simulate.evaluation.results import HALL, ONE
 from tests.launcher.simulate.evaluation.scenes import read_table, write_corner
-from tests.launcher.simulate.evaluation.test_summary import HALL, ONE
 
 
 def write_scenario(folder: Path, policy: str, without: str) -> Path:

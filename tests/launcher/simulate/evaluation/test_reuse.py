@@ -20,8 +20,8 @@ from launcher.simulate.evaluation.mission_state import list_plug_ins, name_recor
 from launcher.simulate.evaluation.missions import prepare_cell
 from launcher.simulate.evaluation.outcomes import OutcomeFile
 from launcher.simulate.evaluation.reuse import StoredMissions
+from tests.launcher.simulate.evaluation.results import ONE
 from tests.launcher.simulate.evaluation.scenes import CORNER, read_table, write_corner
-from tests.launcher.simulate.evaluation.test_summary import ONE
 
 TUNED = '''
 import json

@@ -15,42 +15,18 @@ from msgspec import structs
 from scipy import stats
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.judging.breaks.chain_breaks import ChainBreak
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import RADIUS, draw_moment
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.hidden_agent import describe_searches
 from launcher.simulate.evaluation.losses import split_loss
-from launcher.simulate.evaluation.outcomes import BrokenMoment, Outcome, OutcomeFile, Shift
+from launcher.simulate.evaluation.outcomes import Outcome, OutcomeFile, Shift
 from launcher.simulate.evaluation.page import ReportPage
 from launcher.simulate.evaluation.summary import compare, known_way, mean_of
 from launcher.simulate.evaluation.tables import write_tables
 from launcher.simulate.studies.drawing import write_table
-from planning.environment import Environment
 from tests.launcher.review.pages.whole_page import WholePage
-
-BREAK = ChainBreak(at_s=5.0, lasted_s=2.0, link=("robot1", "agent"), moved=("agent",), late="robot1", short_m=1.5)
-MOMENT = BrokenMoment(at_s=5.0, places={"base": (1, 1), "agent": (8, 5), "robot1": (3, 1)}, way=((7, 5), (8, 5)))
-ONE = Outcome(
-    state="",
-    map="hall",
-    policy="foresight",
-    behaviour="tour",
-    team="k",
-    robots=3,
-    seed=0,
-    duration_s=30.0,
-    chain=0.9,
-    visible=0.95,
-    hindsight=0.99,
-    driven_m=10.0,
-    walked_m=20.0,
-    overlaps=0,
-    breaks=(BREAK,),
-    moment=MOMENT,
-    failures=(),
-)
-HALL = Environment([(0, 0), (10, 0), (10, 6), (0, 6)], [[(4, 2), (5, 2), (5, 4), (4, 4)]])
+from tests.launcher.simulate.evaluation.results import BREAK, HALL, MOMENT, ONE
 
 
 def outcomes(policies: tuple[str, ...] = ("foresight", "convoy"), name: str = "hall") -> list[Outcome]:

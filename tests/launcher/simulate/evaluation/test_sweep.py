@@ -23,8 +23,8 @@ from launcher.simulate.evaluation.method_options import add_options, join_option
 from launcher.simulate.evaluation.outcomes import OutcomeFile
 from launcher.simulate.evaluation.sweep import read_sweep
 from launcher.simulate.studies.drawing import new_figure
+from tests.launcher.simulate.evaluation.results import ONE
 from tests.launcher.simulate.evaluation.scenes import read_table
-from tests.launcher.simulate.evaluation.test_summary import ONE
 from tests.launcher.simulate.fast_world.scenes import HERE, prepare, write_scene
 
 WATCH = f"{HERE}:Watch"

@@ -10,8 +10,8 @@ from gymnasium.vector import AutoresetMode, SyncVectorEnv
 
 from agents.policies import Observer
 from launcher.simulate.training import TeamEnv, VectorTeamEnv
+from tests.launcher.simulate.fast_world.observers import TwoFrames
 from tests.launcher.simulate.fast_world.scenes import write_scene
-from tests.launcher.simulate.fast_world.test_own_training import TwoFrames
 
 STARTS = [(4.0, 2.0), (6.0, 2.0)]
 EPISODES = 5

@@ -15,24 +15,13 @@ from agents.policies import LearnedPolicy, Observer, Situation
 from agents.policies.whereabouts import announce
 from launcher.simulate.training import ParallelTeamEnv, TeamEnv
 from tests.launcher.simulate.evaluation.scenes import CORNER
+from tests.launcher.simulate.fast_world.observers import TwoFrames
 from tests.launcher.simulate.fast_world.scenes import prepare, read_positions, write_scene
 
 FLOOR = shapely.Polygon(CORNER["outer"])
 
 CALLS = []
 """The observations and the state of each call of `count`."""
-
-
-class TwoFrames(Observer):
-    """Each robot's position, now and at the plan before."""
-
-    shape = (2, 2)
-    bounds = (0.0, 14.0)
-
-    def describe(self, situation, robots):
-        before = situation.notes.get("before", situation.robots)
-        situation.notes["before"] = situation.robots
-        return [(situation.robots[name], before[name]) for name in robots]
 
 
 def count(observations, state):

@@ -9,7 +9,7 @@ from msgspec import structs
 
 from agents.peer.composition import Casting
 from launcher.simulate.studies.topology.study import METHODS, MissionOutcome, live_through, sum_up
-from tests.launcher.simulate.virtual_team.test_simulation import CORNER, around_the_corner
+from tests.launcher.simulate.virtual_team.corner_missions import CORNER, around_the_corner
 from tests.places import ROOT
 
 PAGE = ROOT / "docs" / "design" / "election.md"

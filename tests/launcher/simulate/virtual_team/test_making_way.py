@@ -13,15 +13,10 @@ from agents.mission import Scripted
 from launcher.review.judging.report import measure
 from launcher.review.trace.hold_ups import find_hold_ups, longest_hold_up_s
 from launcher.simulate.virtual_team import simulate
-from planning.environment import Environment
 from planning.space import ONE_FLOOR
 from tests.further import further
+from tests.launcher.simulate.virtual_team.floors import ROOMS
 from tests.missions import make_mission
-
-ROOMS = Environment(
-    [(0, 0), (8, 0), (8, 2), (5.6, 2), (5.6, 2.2), (9, 2.2), (9, 6), (2, 6), (2, 2.2), (4.4, 2.2), (4.4, 2), (0, 2)]
-)
-"""A corridor, and a room behind a door of 1.2 m."""
 
 
 @pytest.mark.long

@@ -12,8 +12,8 @@ from protocol.buses.bus import Received
 from protocol.keys import Address
 from protocol.messages import Envelope, Goal, OperatorOrder, decode, encode, kind_of
 from tests.further import further
-from tests.launcher.describe.scenario_file.test_storeys import write
-from tests.launcher.simulate.virtual_team.test_storeys import BY_RADIO, run
+from tests.launcher.describe.scenario_file.house_scenario import write
+from tests.launcher.simulate.virtual_team.house_missions import BY_RADIO, run
 
 pytestmark = pytest.mark.long
 

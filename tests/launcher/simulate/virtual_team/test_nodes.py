@@ -13,7 +13,7 @@ from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from planning.radio.radio_model import RadioModel
 from tests.further import further
-from tests.launcher.simulate.virtual_team.test_routers import SNAKE
+from tests.launcher.simulate.virtual_team.floors import SNAKE
 from tests.missions import make_mission
 
 MISSION = make_mission(

@@ -9,7 +9,7 @@ from agents.core.records import Hearing
 from launcher.describe.scenario_file.fault_timetable import Cut, Kill, Partition
 from planning.radio.radio_model import RadioModel
 from protocol.election import LEASE_S
-from tests.launcher.simulate.virtual_team.test_leadership import ROBOTS, TEAM, Play
+from tests.launcher.simulate.virtual_team.faulty_missions import ROBOTS, TEAM, Play
 
 ROW = (*TEAM, "agent")
 NEXT_ONLY = tuple(

@@ -8,7 +8,7 @@ from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from tests.contact import ends_in_contact
-from tests.launcher.simulate.virtual_team.test_simulation import CORNER
+from tests.launcher.simulate.virtual_team.corner_missions import CORNER
 
 AROUND_THE_CORNER = """\
 map = "corner.json"

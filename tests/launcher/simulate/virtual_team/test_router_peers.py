@@ -21,7 +21,7 @@ from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from planning.world.router_spots import ROUTER_RADIUS_M
 from protocol.messages import AlarmReport, ChainReport, Point
-from tests.launcher.simulate.virtual_team.test_routers import SNAKE
+from tests.launcher.simulate.virtual_team.floors import SNAKE
 from tests.missions import make_mission
 
 ROUTE = ("base", "near", "far", "agent")

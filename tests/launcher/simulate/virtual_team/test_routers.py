@@ -14,17 +14,12 @@ from launcher.review.judging.referee import judge
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team.simulation import simulate
-from planning.environment import Environment
 from planning.radio.coverage import Coverage
 from planning.radio.radio_model import RadioModel
 from tests.further import further
+from tests.launcher.simulate.virtual_team.floors import SNAKE
 from tests.missions import make_mission
 
-SNAKE = Environment(
-    [(0, 0), (15, 0), (15, 8), (0, 8)],
-    [[(4, 0.01), (4.2, 0.01), (4.2, 6), (4, 6)], [(9, 2), (9.2, 2), (9.2, 7.99), (9, 7.99)]],
-    name="snake",
-)
 ROUTERS = ((4.1, 7.0), (9.1, 1.0), (14.0, 7.5))
 """Round both corners, and one that nobody needs."""
 

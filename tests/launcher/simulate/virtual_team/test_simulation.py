@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
-
-import msgspec
 import numpy as np
 import pytest
 from msgspec import structs
@@ -13,42 +10,20 @@ import maps
 from agents.core.records import AnyRecord, Connectivity
 from agents.core.wheel_limits import OFF_M, braking_m, braking_s
 from agents.leader.planner.gap_stops import AT_POST_M
-from agents.mission import Behaviour, Mission, Scripted, Wandering
+from agents.mission import Scripted, Wandering
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
-from protocol.messages import Point
 from tests.contact import ends_in_contact
 from tests.further import FURTHER, further
 from tests.hash_seeds import printed_with_other_hashes
-from tests.missions import WHOLE_DEPLOYMENTS, make_mission
-
-CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)], name="corner")
-"""Two corridors that meet at a right angle: from the end of one to the end of the other takes one relay."""
+from tests.launcher.simulate.virtual_team.corner_missions import CORNER, around_the_corner, digest, team
+from tests.missions import WHOLE_DEPLOYMENTS
 
 BEHIND_S = 18.0
 """By then the person of :func:`around_the_corner` is 5 m behind the corner."""
-
-
-def team(behaviour: Behaviour, base: Point, agent: Point, robots: list[Point], seed: int = 1) -> Mission:
-    return make_mission(
-        base, agent, robots, behaviour=behaviour, robot_speed_m_s=1.2, agent_speed_m_s=0.8, duration_s=30.0, seed=seed
-    )
-
-
-def around_the_corner(behaviour: Behaviour | None = None) -> Mission:
-    walk = Scripted(goals=((11.0, 1.5),), pause_s=1.0, start_after_s=3.0)
-    return team(behaviour or walk, (1.5, 11.0), (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0)])
-
-
-def digest(trace: MissionTrace) -> str:
-    content = hashlib.sha256()
-    for trail in trace.trails:
-        content.update(trail.times_s.tobytes() + trail.positions.tobytes())
-    content.update(msgspec.json.encode((trace.decisions, [*trace.planned], trace.motions, trace.logs)))
-    return content.hexdigest()
 
 
 class Keeper:

@@ -3,32 +3,15 @@
 import numpy as np
 import pytest
 
-from launcher.describe.scenario_file.preparation import prepare
-from launcher.review.judging.report import measure
 from launcher.review.judging.text.measured_missions import counted_shares
-from launcher.simulate.virtual_team import simulate
 from tests.campaigns.stairs import play, write_tour
 from tests.further import further_but
-from tests.launcher.describe.scenario_file.test_storeys import STAIRS, write
+from tests.launcher.describe.scenario_file.house_scenario import STAIRS
+from tests.launcher.simulate.virtual_team.house_missions import BY_RADIO, run
 
 pytestmark = pytest.mark.long
 
 RANGED = "start = [3.0, 1.0]", "start = [3.0, 1.0]\nannounces = false\nspeed_m_s = 1.0\nbarometer = true"
-BY_RADIO = (
-    'model = "sight"',
-    'model = "path-loss"\nlinks = "radio"\n[ranging]\ntag = "helmet"\nsimulated.model = "building"',
-)
-
-
-def run(folder, duration_s, *changes):
-    """The trace, the figures, and the layers that each body has been in, in their order."""
-    ready = prepare(write(folder, *changes), lambda _: None)
-    floor = ready.environment
-    trace = simulate(ready.mission, floor, duration_s=duration_s, casting=ready.casting)
-    figures = measure(trace, floor)
-    assert (figures.failures, figures.errors) == ((), 0)
-    layers = {one.peer: floor.building.layers_of(one.positions) for one in trace.trails}
-    return trace, figures, {peer: own[np.diff(own, prepend=-1) != 0].tolist() for peer, own in layers.items()}
 
 
 @pytest.mark.further

@@ -8,7 +8,7 @@ import pytest
 from agents.core.records import LogLine, Ordered
 from launcher.describe.scenario_file.fault_timetable import Fault, Slow, Stuck
 from tests.further import further
-from tests.launcher.simulate.virtual_team.test_team_motion import Stage
+from tests.launcher.simulate.virtual_team.staged_missions import Stage
 from tests.missions import WHOLE_DEPLOYMENTS
 
 STUCK_S = 5.0

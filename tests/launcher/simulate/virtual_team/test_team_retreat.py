@@ -16,7 +16,7 @@ from launcher.describe.scenario_file.fault_timetable import Fault, Kill, Pause, 
 from planning.environment.connectivity import connected
 from protocol.messages import State
 from tests.faults.invariants.invariants import Invariants
-from tests.launcher.simulate.virtual_team.test_team_motion import Stage, office
+from tests.launcher.simulate.virtual_team.staged_missions import Stage, office
 
 FEWER = (Kill(at_s=4.0, who="robot3"), Kill(at_s=4.0, who="robot4"))
 GROUP = ("robot1", "robot2")

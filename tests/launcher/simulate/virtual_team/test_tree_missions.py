@@ -13,7 +13,7 @@ from launcher.review.judging.report import measure
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import TreeMethod
-from tests.launcher.simulate.virtual_team.test_simulation import CORNER, around_the_corner, team
+from tests.launcher.simulate.virtual_team.corner_missions import CORNER, around_the_corner, team
 
 KILLED_S = 7.0
 

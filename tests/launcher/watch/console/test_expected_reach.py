@@ -10,7 +10,7 @@ from launcher.watch.console.expected_reach import ExpectedReach, Means, find_bey
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Alarm, AlarmReport, ChainReport, Envelope, Instruction
-from tests.agents.reporting.test_situation_reports import AROUND, BASE, TURNS
+from tests.agents.reporting.reported_cases import AROUND, BASE, TURNS
 from tests.missions import make_mission
 
 MISSION = make_mission(BASE, (1.5, 9.0), [(0.7, 11.0), (2.3, 11.0)])

@@ -9,7 +9,7 @@ import pytest
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.watch.device.own_signal import OwnSignal
 from protocol.messages import AnyBody, Envelope, LinkReport, MeasuredLink, RouterDown
-from tests.test_no_robots import CORRIDOR
+from tests.step_scenarios import CORRIDOR
 
 
 @pytest.fixture

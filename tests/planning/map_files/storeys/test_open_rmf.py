@@ -14,8 +14,8 @@ import yaml
 from launcher.describe.scenario_file.ground import read_with_map
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap
+from tests.planning.map_files.rmf_buildings import ROOMS, level
 from tests.planning.map_files.storeys.buildings import can_climb, can_walk, is_floor, read_building, said, storeys_of
-from tests.planning.map_files.test_building_file import ROOMS, level
 from tests.planning.polygons import SHARED
 
 LIFT = {

@@ -12,16 +12,7 @@ from planning.environment.building_floor import BuildingFloor
 from planning.map_files.map_file import read_map
 from planning.plane import PITCH_M
 from tests.planning.map_files.storeys.buildings import can_climb, can_walk, read_building, said, storeys_of
-from tests.planning.map_files.storeys.test_geojson_levels import Feature, corridor, door, steps, write
-
-
-def towers(count: int) -> list[Feature]:
-    """A hall on level 0, and on level 1 a tower with its stairs every 15 m, each smaller than the one before."""
-    features = [corridor("0", shapely.box(0, 0, 15 * count, 10))]
-    for x in range(0, 15 * count, 15):
-        tower = corridor("1", shapely.box(x, 0, x + 12, 10 - x / 100))
-        features += [tower, steps((x + 3, 5), (x + 8, 5), incline="up")]
-    return features
+from tests.planning.map_files.storeys.geojson_buildings import corridor, door, steps, towers, write
 
 
 def doubts_of(floor: BuildingFloor) -> list[list[str]]:

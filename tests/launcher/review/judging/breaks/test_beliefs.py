@@ -8,8 +8,8 @@ from msgspec import structs
 from launcher.review.judging.breaks.beliefs import TeamBelief, belief_at, describe_belief
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.locating.test_report_estimate import an_estimate, around
-from tests.launcher.review.judging.test_report import decide, tracks
+from tests.launcher.review.judging.locating.estimate_traces import an_estimate, around
+from tests.launcher.review.judging.made_traces import decide, tracks
 
 
 def test_the_latest_estimate_and_decision_before_the_moment_count() -> None:

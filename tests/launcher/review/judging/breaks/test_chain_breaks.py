@@ -8,7 +8,7 @@ import pytest
 
 from launcher.review.judging.breaks.chain_breaks import ChainBreak
 from protocol.messages import Point
-from tests.launcher.review.judging.test_report import judge, tracks
+from tests.launcher.review.judging.made_traces import judge, tracks
 from tests.launcher.review.judging.told_breaks import told
 
 

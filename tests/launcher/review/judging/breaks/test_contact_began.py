@@ -12,8 +12,8 @@ from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.pages.run_page import RunPage
 from launcher.run.live.observer import TeamView
 from protocol.messages import ChainReport, Envelope
-from tests.launcher.review.judging.breaks.test_measured_contact import RADIO, review
-from tests.launcher.review.judging.test_account import BASE
+from tests.launcher.review.judging.breaks.measured_walk import RADIO, review
+from tests.launcher.review.judging.finished_recording import BASE
 from tests.launcher.review.judging.two_storeys import walks
 from tests.missions import make_mission
 

@@ -9,8 +9,8 @@ from launcher.review.judging.text.verdict import tell_verdict
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Term
 from tests.further import FURTHER
-from tests.launcher.review.judging.figures.test_setbacks import team
-from tests.launcher.review.judging.test_report import judge
+from tests.launcher.review.judging.figures.setback_traces import team
+from tests.launcher.review.judging.made_traces import judge
 
 BY_SIGHT = RadioModel(model="sight")
 

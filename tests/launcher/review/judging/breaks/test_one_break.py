@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from msgspec import structs
 
-from agents.core.records import Measured, Mishap, Obeyed, Told, Track
+from agents.core.records import Measured, Mishap, Obeyed, Track
 from launcher.api import simulate_scenario
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.figures.contact_breaks import list_breaks
@@ -20,21 +20,18 @@ from launcher.review.judging.text.verdict_layout import lay_out
 from launcher.review.pages.run_page import RunPage
 from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.recorded_messages import make_reel
-from protocol.messages import ChainReport, DrivingReport
-from tests.launcher.review.judging.breaks.test_measured_contact import RADIO, review
-from tests.launcher.review.judging.locating.test_report_estimate import an_estimate
-from tests.launcher.review.judging.test_report import Records, tracks
+from protocol.messages import DrivingReport
+from tests.launcher.review.judging.breaks.killed_base import BASE, MISSION, PERSON, ROBOT, a_killed_base, reports
+from tests.launcher.review.judging.breaks.measured_walk import RADIO, review
+from tests.launcher.review.judging.locating.estimate_traces import an_estimate
+from tests.launcher.review.judging.made_traces import Records, tracks
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.missions import make_mission
 from tests.named_floor import named_floor
 
-BASE = (1.0, 1.0)
-PERSON = (3.0, 1.0)
-ROBOT = (2.0, 1.5)
 HIDDEN = (9.0, 9.0)
 """Round the corner of the floor."""
 
-MISSION = structs.replace(make_mission(BASE, PERSON, [ROBOT], radio=RADIO, motion="steering"), announces=False)
 
 CUT_OFF = """
 map = "floor.json"
@@ -50,41 +47,6 @@ goals = [[10.5, 1.0], [9.0, 6.0]]
 announces = false
 speed_m_s = 1.0
 """
-
-
-def reports(peer: str, from_s: float, until_s: float, *, holds: bool) -> Records:
-    """A leader's reports of the chain, twice a second."""
-    epoch = 1 if peer == "base" else 2
-    route = ("base", "agent") * holds
-    return [
-        (
-            from_s + 0.5 * beat,
-            peer,
-            Told(
-                body=ChainReport(
-                    epoch=epoch,
-                    leader=peer,
-                    holds=holds,
-                    rests_on="measurements",
-                    since_s=0.5 * beat,
-                    links=(),
-                    text="",
-                    route=route,
-                )
-            ),
-        )
-        for beat in range(round(2.0 * (until_s - from_s)) + 1)
-    ]
-
-
-def a_killed_base(leader: str = "base", kind: str = "kill") -> Records:
-    """The base station dies at 4 s, and loses its last records. The team reports contact again at 6.7 s."""
-    records = [*tracks("base", BASE, end_s=3.6), *tracks("base", BASE, 6.2), *tracks("agent", PERSON)]
-    records += [*tracks("robot1", ROBOT), (0.0, "robot1", Measured(links=()))]
-    records += [(4.0, "launcher", Mishap(kind=kind, who=("base",), text="base is gone", is_planned=kind == "kill"))]
-    records += [(6.1, "launcher", Mishap(kind=kind, who=("base",), text="base was restarted", over=True))]
-    records += reports(leader, 0.0, 3.5 if leader == "base" else 4.5, holds=True)  # a probe counts for a second
-    return [*records, *reports("robot1", 5.6, 6.6, holds=False), *reports("robot1", 6.7, 9.7, holds=True)]
 
 
 def replayed(run: MeasuredRun, records: Records) -> list:

@@ -8,35 +8,16 @@ import pytest
 from msgspec import structs
 
 from agents.core import advice_text as words
-from agents.core.records import Advised, Attended
+from agents.core.records import Attended
 from launcher.review.judging.figures.holding import STEP_S, Stall, measure_holding
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.figures.test_report_crew import crew_mission
-from tests.launcher.review.judging.figures.test_setbacks import PLACES
-from tests.launcher.review.judging.test_report import judge, tracks
-
-DURATION_S = 100.0
-
-
-def advised(at_s, what, text="", *, who="agent", is_own=False, reason=""):
-    return at_s, who, Advised(what=what, text=text or words.WORDS[what], is_own=is_own, reason=reason)
-
+from tests.launcher.review.judging.figures.advised_traces import DURATION_S, advised, crew_mission, judge_mission, team
 
 HELD = [advised(0.0, "go"), advised(10.0, "wait", reason="a robot is on its way"), advised(90.0, "go")]
 """One hold of 80 s."""
-
-
-def team(duration_s, **ways):
-    """Everybody stands, except those who are given a function of the time. None: the peer has no track."""
-    return [
-        record
-        for peer, way in (PLACES | ways).items()
-        if way is not None
-        for record in tracks(peer, way, 0.0, duration_s, rate_hz=2.0)
-    ]
 
 
 def measure_all(records, mission=None, duration_s=DURATION_S, **ways):
@@ -46,10 +27,6 @@ def measure_all(records, mission=None, duration_s=DURATION_S, **ways):
 
 def holding(records, mission=None, duration_s=DURATION_S, **ways):
     return measure_all(records, mission, duration_s, **ways)["agent"]
-
-
-def judge_mission(records, duration_s=DURATION_S):
-    return judge([*team(duration_s), *records], duration_s)
 
 
 def test_a_person_without_advice_has_no_figures_and_one_who_is_slowed_is_not_held():

@@ -9,7 +9,6 @@ import pytest
 from msgspec import structs
 
 from agents.core.records import Attended, Charge, Estimate, Heeded, Told
-from agents.mission import Mission, OnDemand, PersonTraits, RosterEntry
 from agents.reporting.recording.recorder import RerunRecorder
 from launcher.review.judging.account import record_account
 from launcher.review.judging.conclusion import MeasuredRun
@@ -19,21 +18,12 @@ from launcher.review.judging.text.verdict import tell_verdict
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages.batteries import Duty, ReliefReport, RobotDuty
-from tests.agents.conftest import make_mission
-from tests.agents.reporting.recording.test_recorder import rows
-from tests.launcher.review.judging.test_report import CORNER, Records, shown, tracks
+from tests.agents.reporting.recording.recorded_rows import rows
+from tests.launcher.review.judging.figures.advised_traces import crew_mission
+from tests.launcher.review.judging.made_traces import CORNER, Records, shown, tracks
 
 HOME = [*tracks("base", (2.0, 9.0)), *tracks("robot2", (3.0, 9.0))]
 """They see the corner at (1, 1), and not the far arm at (9, 2)."""
-
-
-def crew_mission(**ben: object) -> Mission:
-    mission = make_mission()
-    base, _, *robots = mission.roster
-    persons = [RosterEntry(name=name, role="tracked_agent", start=(1.0, 1.0)) for name in ("anna", "ben")]
-    traits = PersonTraits(behaviour=OnDemand(), radius_m=0.2, speed_m_s=0.5)
-    crew = {"anna": traits, "ben": structs.replace(traits, **ben)}
-    return structs.replace(mission, roster=(base, *persons, *robots)).with_crew(crew)
 
 
 def judge(records: Records, **ben: object) -> Metrics:

@@ -6,7 +6,7 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.text.figure_text import tell_figures
 from launcher.review.trace.mission_trace import MissionTrace
 from tests.launcher.review.judging.two_storeys import FIRST, at, house, walks
-from tests.launcher.simulate.virtual_team.test_making_way import ROOMS
+from tests.launcher.simulate.virtual_team.floors import ROOMS
 from tests.missions import make_mission
 
 IN_DOOR = (5.0, 2.1)

@@ -15,35 +15,9 @@ from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
 from protocol.messages import DrivingReport
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.test_report import CORNER, decide, tracks
+from tests.launcher.review.judging.figures.setback_traces import BEHIND, FREE, IN_DOOR, RESTS, WORDS
+from tests.launcher.review.judging.made_traces import CORNER, decide, tracks
 from tests.launcher.review.judging.told_breaks import told
-
-AHEAD = ((1.0, 2.0),)
-FREE = DrivingReport(activity="driving", intention=AHEAD)
-RESTS = DrivingReport(activity="resting")
-IN_DOOR = DrivingReport(activity="waiting", limit="ground", waits_for="robot2", in_door=True, intention=AHEAD)
-BEHIND = DrivingReport(activity="driving", limit="person", waits_for="agent", escorts="agent", intention=AHEAD)
-
-WORDS = [
-    (FREE, ""),
-    (RESTS, ""),
-    (DrivingReport(activity="waiting", intention=AHEAD), ""),  # it turns on the spot
-    (IN_DOOR, "waits for robot2 in the door"),
-    (BEHIND, "slows down for the person in Hall"),
-    (DrivingReport(activity="waiting", limit="person", waits_for="anna"), "waits for anna in Hall"),
-    (DrivingReport(activity="resting", limit="person", waits_for="anna"), ""),
-    (DrivingReport(activity="resting", limit="ground"), ""),
-    (DrivingReport(activity="resting", limit="stairs", waits_for="anna"), "waits for anna on the stairs"),
-    (DrivingReport(activity="waiting", limit="ground"), "waits for the leader's grant in Hall"),
-    (DrivingReport(activity="driving", limit="walls", in_door=True), "slows down for room beside a wall in the door"),
-    (DrivingReport(activity="blocked", limit="scan"), "waits because of an obstacle or a silent scanner in Hall"),
-    (DrivingReport(activity="resting", limit="lease", in_door=True), "waits for a leader"),
-    (DrivingReport(activity="resting", limit="operator"), "waits for a task"),
-    (DrivingReport(activity="waiting"), "waits for a link or for room in Hall"),
-    (DrivingReport(activity="stuck", limit="ground", waits_for="robot2"), "is stuck in Hall"),
-    (DrivingReport(activity="waiting", limit="gravel"), "waits for its limit 'gravel' in Hall"),
-]
-"""A report → its words for a robot in the room Hall. The console's page is tested against the same."""
 
 
 @pytest.mark.parametrize(("driving", "words"), WORDS)

@@ -7,8 +7,8 @@ from launcher.api import simulate_scenario
 from launcher.review.judging.text.verdict import tell_verdict
 from planning.radio.radio_model import RadioModel
 from protocol.messages import MeasuredLink
-from tests.launcher.review.judging.figures.test_setbacks import setbacks, team
-from tests.launcher.review.judging.test_report import judge, tracks
+from tests.launcher.review.judging.figures.setback_traces import setbacks, team
+from tests.launcher.review.judging.made_traces import judge, tracks
 
 BY_RADIO = RadioModel(model="path-loss", links="radio", sensitivity_dbm=-82.0)
 

@@ -14,18 +14,8 @@ from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import ChainReport, DrivingReport, EstimateReport, TrackReport
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.test_report import CORNER, judge, tracks
-
-PLACES = {"base": (2.0, 9.0), "agent": (9.0, 2.0), "robot1": (1.0, 1.0), "robot2": (1.0, 9.0)}
-
-
-def team(**ends_s):
-    """robot1 is the only relay. Each peer records until its time, or for all 40 s."""
-    return [one for peer, place in PLACES.items() for one in tracks(peer, place, 0.0, ends_s.get(peer, 40.0))]
-
-
-def setbacks(records, **settings):
-    return [(one.kind, one.text) for one in judge(records, 40.0, **settings).setbacks]
+from tests.launcher.review.judging.figures.setback_traces import PLACES, setbacks, team
+from tests.launcher.review.judging.made_traces import CORNER, judge, tracks
 
 
 def test_a_mission_that_goes_well_has_none():

@@ -2,43 +2,17 @@
 
 from __future__ import annotations
 
-import math
-
 import pytest
-from msgspec import structs
 
 from agents.core.records import AnyRecord, Estimate, Track
 from launcher.review.judging.locating.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Point
 from tests.agents.belief.locating.estimate_team import make_mission
+from tests.launcher.review.judging.locating.estimate_traces import an_estimate, around
 
 MISSION = make_mission(1)
-SQUARE: tuple[Point, ...] = ((-1.0, -1.0), (1.0, -1.0), (1.0, 1.0), (-1.0, 1.0))
 HOLE: tuple[Point, ...] = ((-0.5, -0.5), (-0.5, 0.5), (0.5, 0.5), (0.5, -0.5))
-
-
-def around(x: float, y: float, ring: tuple[Point, ...] = SQUARE) -> tuple[Point, ...]:
-    return tuple((x + u, y + v) for u, v in ring)
-
-
-def an_estimate(time_s: float, **changes: object) -> Estimate:
-    """A square around an agent that walks along y = 5 at 1 m/s, its center 0.3 m off."""
-    estimate = Estimate(
-        center=(time_s, 5.3),
-        area_m2=4.0,
-        age_s=0.1,
-        rings=(around(time_s, 5.0),),
-        made=int(4 * time_s),
-        heard=int(8 * time_s),
-        held=3,
-        folded=1,
-        late=0,
-        refused=0,
-        compared_s=math.floor(time_s - 2.0),
-        fingerprint=7,
-    )
-    return structs.replace(estimate, **changes)
 
 
 def figures(*estimates: tuple[float, str, Estimate]) -> EstimateFigures | None:

@@ -11,7 +11,7 @@ from launcher.review.judging.report import measure
 from launcher.review.judging.text.verdict import tell_verdict
 from planning.environment import Environment
 from protocol.messages import EstimateReport, EstimatorReport
-from tests.launcher.review.judging.locating.test_report_track import staged
+from tests.launcher.review.judging.locating.estimate_traces import staged
 
 HALL = """
 map = "floor.json"

@@ -2,22 +2,20 @@
 
 from dataclasses import replace
 
-import numpy as np
 import pytest
 import shapely
 from msgspec import UNSET, structs
 
-from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.locating.report_track import describe_tracks, measure_tracks
 from launcher.review.judging.locating.right_room import measure_right_room
 from launcher.review.judging.report import measure
 from launcher.review.judging.text.figure_text import tell_figures
 from launcher.review.judging.text.verdict import tell_verdict
-from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
 from protocol.messages import EstimateReport, LikelyRoom, TrackReport
 from tests.figures.furnishing import walled
-from tests.test_steps import UPSTAIRS
+from tests.launcher.review.judging.locating.estimate_traces import staged
+from tests.step_scenarios import UPSTAIRS
 
 ROOMS = [Room("Hall", [(0, 0), (6, 0), (6, 6), (0, 6)]), Room("Store", [(6.2, 0), (12, 0), (12, 6), (6.2, 6)])]
 STANDS_AT = (5.0, 1.0)
@@ -29,18 +27,6 @@ radio = { model = "path-loss", links = "radio" }
 ranging.kit = false
 agent = { start = [5.0, 1.0], steps = true }
 """
-
-
-def staged(file, text, truth, tracks):
-    """The trace in which the person stands at a position, and a track is published each second; and the floor."""
-    file.write_text(text)
-    ready = prepare(file, lambda _: None)
-    trace = MissionTrace.of((), ready.mission, len(tracks) + 1.0, space=ready.environment.space)
-    times_s = np.arange(0.0, trace.duration_s, 1.0 / trace.control_hz)
-    positions = np.tile(truth(trace.space), (len(times_s), 1))
-    trails = [replace(one, times_s=times_s, positions=positions, headings_rad=0.0 * times_s) for one in trace.trails]
-    told = [(1.0 + row, EstimateReport(epoch=1, agent="agent", track=one)) for row, one in enumerate(tracks)]
-    return replace(trace, trails=tuple(trails), told_estimates=told), ready.environment
 
 
 def track(x_m, radius_m, room="", **others):

@@ -12,9 +12,8 @@ from agents.core.plug_ins import DriverChoice
 from agents.core.records import Lateness
 from agents.core.scanner_limits import ScannerLimits
 from agents.simulated.bodies.scanner import REACH_M
-from agents.simulated.bystanders import bystanders_of
 from agents.simulated.changing_floor import ChangingFloor
-from agents.simulated.scenery import Scenery, Thing
+from agents.simulated.scenery import Thing
 from launcher.review.judging.report import measure
 from launcher.review.judging.safety.bystander_contacts import find_contacts_with
 from launcher.review.judging.safety.scanner_view import Disc, ScannerView
@@ -22,11 +21,10 @@ from launcher.review.judging.text.figure_text import tell_figures
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
+from tests.launcher.review.judging.safety.ramming import HALL, ROBOT, ramming_trace
 from tests.launcher.review.judging.two_storeys import walks
 from tests.missions import make_mission
 
-HALL = Environment([(-10, -10), (10, -10), (10, 10), (-10, 10)])
-ROBOT = {"scanner": True, "body": "differential", "braking_s": 0.6, "robot_speed_m_s": 1.5}
 NOTICE_S = 0.6 + 0.13 + 0.4
 TOUCH_S = 3.04
 
@@ -163,17 +161,6 @@ def test_a_disc_in_view_is_hit_by_rays_of_the_scanner_and_a_disc_with_a_free_out
         assert shows or not is_free or math.dist(origin, centre) > REACH_M
         seen[shows] += 1
     assert min(seen[True], seen[False]) > 50
-
-
-def ramming_trace(**settings):
-    """The robot drives straight at the walking bystander of a scenery."""
-    scenery = Scenery(bystanders=1, starts=((-9.0, -9.0),))
-    (one,) = bystanders_of(ChangingFloor(HALL), scenery, 0)
-    sets_off_s = next(tenth / 10 for tenth in range(100) if one.place(tenth / 10) != one.place(0.0))
-    start, there = (np.array(one.place(sets_off_s + after_s)) for after_s in (1.0, 2.0))
-    records = walks(sets_off_s + 2.0, robot1=lambda t: tuple(there - 0.2 * (there - start) * (t - sets_off_s - 2.0)))
-    mission = make_mission((-9, -9), (9, 9), [(0, 0)], **ROBOT | settings)
-    return MissionTrace.of(records, mission, None, HALL, scenery)
 
 
 def test_driving_into_a_passer_by_fails_the_mission():

@@ -17,9 +17,9 @@ from launcher.review.trace.maydays import MaydayCall
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
 from tests.agents.conftest import make_mission
-from tests.launcher.review.judging.breaks.test_break_diagnosis import real_run
-from tests.launcher.review.judging.breaks.test_measured_contact import a_walk, review
-from tests.launcher.review.judging.test_report import CORNER, decide, judge, tracks
+from tests.launcher.review.judging.breaks.measured_walk import a_walk, review
+from tests.launcher.review.judging.breaks.real_runs import real_run
+from tests.launcher.review.judging.made_traces import CORNER, decide, judge, tracks
 
 BEHIND_THE_CORNER = [*tracks("base", (2.0, 9.0)), *tracks("agent", (9.0, 2.0)), decide(0.5, 1, ())]
 

@@ -9,14 +9,10 @@ from random import Random
 from typing import Any
 
 import pytest
-from msgspec import json, structs
+from msgspec import json
 
 from agents.hardware.checked_sensor import Readings
 from agents.sensor import MotionReading, SlantRange
-from launcher.describe.scenario_file.drivers import checked_drivers
-from launcher.describe.scenario_file.preparation import make_mission
-from launcher.describe.scenario_file.scenario import parse_scenario
-from launcher.describe.scenario_file.sensor_lines import sensors_of
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.kit import processor
 from launcher.run.hosts.kit.findings import judge_kit
@@ -24,40 +20,12 @@ from launcher.run.hosts.kit.processor_findings import judge_processor
 from launcher.run.hosts.kit.starts import Starts
 from launcher.run.hosts.kit.survey import DeviceSurvey, HostSurvey, ProcessorSurvey
 from launcher.run.hosts.kit.tally import Tally, series
-from planning.environment import Environment
 from tests.launcher.run.hosts.kit import devices
+from tests.launcher.run.hosts.kit.kit_scenario import IDLE, SCENARIO, WALLED, starts_of, worst
 
-HALL = [(0, 0), (12, 0), (12, 6), (0, 6)]
-OPEN = Environment(HALL)
-WALLED = Environment(HALL, [[(4, 1), (4, 5), (4.2, 5), (4.2, 1)]])
-IDLE = ProcessorSurvey(cores=4, busy=0.0, speed=1.0)
-SCENARIO = f"""
-map = "office"
-[base]
-position = [1.0, 3.0]
-sensors.card = {{ driver = "{devices.__name__}:Card", address = "AA:01" }}
-sensors.air = {{ driver = "{devices.__name__}:Barometer" }}
-[robots]
-starts = [[3.0, 3.0]]
-sensors.uwb = {{ driver = "{devices.__name__}:Radio", height_m = 0.3 }}
-sensors.card = {{ driver = "{devices.__name__}:Card" }}
-[agent]
-start = [5.0, 3.0]
-simulated = false
-sensors.uwb = {{ driver = "{devices.__name__}:Radio", height_m = 1.8, address = 7 }}
-[ranging]
-tag = "helmet"
-"""
 SLANT_M = 2.5  # 2 m along the floor, and 1.5 m up
 
 Look = Callable[[int, Random], dict[str, Any]]
-
-
-def starts_of(text: str = SCENARIO, floor: Environment = OPEN) -> Starts:
-    file = Path("lab.toml")
-    scenario = parse_scenario(text, file)
-    mission = make_mission(scenario, ((3.0, 3.0),), None, checked_drivers(file, scenario), None)
-    return Starts(structs.replace(mission, sensors=sensors_of(file, scenario)), floor, bool(scenario.robots.starts))
 
 
 def surveyed(look: Look) -> DeviceSurvey:
@@ -83,11 +51,6 @@ def radio(off_m: float = 0.0, *, every: int = 2, noise_m: float = 0.03, to: str 
 
 def says(**answers: Any) -> Look:
     return lambda *_: answers
-
-
-def worst(found: list[Finding]) -> tuple[str, str]:
-    one = max(found, key=lambda one: ("good", "note", "wrong").index(one.grade))
-    return one.grade, f"{one.text}: {one.remedy}"
 
 
 @pytest.mark.parametrize(

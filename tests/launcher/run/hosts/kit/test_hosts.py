@@ -17,7 +17,7 @@ from launcher.run.hosts import network_checks
 from launcher.run.hosts.kit import surveyor
 from launcher.run.hosts.kit.checks import survey_hosts
 from tests.launcher.run.hosts.kit import devices
-from tests.launcher.run.hosts.kit.test_findings import SCENARIO, starts_of
+from tests.launcher.run.hosts.kit.kit_scenario import SCENARIO, starts_of
 
 pytestmark = [pytest.mark.processes, pytest.mark.long]
 

@@ -17,7 +17,7 @@ from launcher.run.hosts.kit.findings import judge_kit
 from launcher.run.hosts.kit.pose_ear import PoseEar
 from launcher.run.hosts.kit.survey import DRIVER, DeviceSurvey, HostSurvey
 from tests.launcher.run.hosts.kit import devices
-from tests.launcher.run.hosts.kit.test_findings import IDLE, OPEN, WALLED, starts_of, worst
+from tests.launcher.run.hosts.kit.kit_scenario import IDLE, OPEN, WALLED, starts_of, worst
 
 SCENARIO = f"""
 map = "office"

@@ -11,7 +11,7 @@ import pytest
 from agents.ros2.transport import open_node
 from launcher.run.hosts.kit import surveyor
 from launcher.run.hosts.kit.checks import survey_hosts
-from tests.launcher.run.hosts.kit.test_findings import OPEN, starts_of
+from tests.launcher.run.hosts.kit.kit_scenario import OPEN, starts_of
 from tests.launcher.run.hosts.ros2.stock_robot import StockRobot
 
 pytestmark = [pytest.mark.processes, pytest.mark.long]

@@ -15,7 +15,7 @@ from agents.ros2.messages import message
 from agents.ros2.options import Ros2Options
 from launcher.run.hosts.ros2.findings import judge
 from launcher.run.hosts.ros2.survey import RobotSetup, RobotSurvey, Traffic
-from tests.launcher.describe.starter.test_places import floor_of, offices
+from tests.launcher.describe.starter.floors import floor_of, offices
 from tests.launcher.run.hosts.ros2.stock_robot import RAYS, grid_of, ranges_from
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")

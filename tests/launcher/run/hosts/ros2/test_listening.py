@@ -22,9 +22,9 @@ from launcher.run.hosts.ros2 import listening
 from launcher.run.hosts.ros2.survey import ODOMETRY
 from protocol.buses.zenoh_settings import free_endpoints
 from tests.agents.ros2.stand_ins import EXAMPLE, Domain
-from tests.launcher.describe.starter.test_places import offices
+from tests.launcher.describe.starter.floors import offices
 from tests.launcher.run.hosts.ros2.stock_robot import StockRobot
-from tests.processes.test_rmw_zenoh import open_router
+from tests.processes.rmw_zenoh_robot import open_router
 
 pytestmark = pytest.mark.processes
 

@@ -17,7 +17,7 @@ from launcher.describe.scenario_file.scenario import parse_scenario
 from launcher.run.hosts.robot_checks import check_robots
 from launcher.run.hosts.ros2 import listening
 from tests.agents.ros2.stand_ins import Domain
-from tests.launcher.describe.starter.test_places import offices
+from tests.launcher.describe.starter.floors import offices
 from tests.launcher.run.hosts.ros2 import stock_robot
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")

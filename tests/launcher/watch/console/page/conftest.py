@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, sync_playwright
+from playwright.sync_api import Browser, Page, expect, sync_playwright
 
 from agents.mission import Mission
 from launcher.watch.console.contact_log import ContactLog
@@ -28,6 +28,7 @@ MICROPHONE = ("--use-fake-device-for-media-stream", "--use-fake-ui-for-media-str
 """The browser's own microphone for tests beeps twice a second, and pages may use it."""
 
 PATIENCE_MS = 45_000.0
+expect.set_options(timeout=PATIENCE_MS)
 
 
 @pytest.fixture(scope="module")

@@ -12,9 +12,9 @@ from agents.reporting.map_report import describe_map
 from launcher.watch.console.frames import ConsoleFrame, MapFrame, MessagesFrame, MissionFrame, describe_mission
 from planning.environment.named_rooms import Room
 from protocol.messages import DrivingReport, Envelope, GroundReport, State
-from tests.launcher.review.judging.figures.test_robot_waits import WORDS
+from tests.launcher.review.judging.figures.setback_traces import WORDS
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_page import HALL, MISSION, Broken, picture_at_rest
+from tests.launcher.watch.console.page.shown_mission import HALL, MISSION, Broken, picture_at_rest
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 

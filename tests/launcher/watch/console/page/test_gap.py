@@ -14,9 +14,9 @@ from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.feed import Feed
 from launcher.watch.console.frames import ConsoleFrame, MapFrame, MessagesFrame, MissionFrame, describe_mission
 from protocol.buses.bus import BusEvent
-from tests.agents.reporting.test_gap_monitor import WORDS
+from tests.agents.reporting.reported_cases import WORDS
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_page import Broken
+from tests.launcher.watch.console.page.shown_mission import Broken
 from tests.split_team import DIES_S, MISSION, WINDING, split_mission
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]

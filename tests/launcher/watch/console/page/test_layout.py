@@ -14,7 +14,7 @@ from protocol.messages import Alarm, AlarmReport, ChainReport, Envelope, Estimat
 from protocol.messages.gaps import Gap
 from tests.launcher.crew_messages import CREW, SAID
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_crew import Repeating
+from tests.launcher.watch.console.page.repeating_team import Repeating
 from tests.tower import tower
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]

@@ -20,10 +20,10 @@ from launcher.watch.console.recorded_messages import make_reel
 from launcher.watch.console.source import Reply
 from planning.environment import Environment
 from protocol.messages import MapCorrections
-from tests.agents.reporting.test_situation_reports import BASE, TURNS
+from tests.agents.reporting.reported_cases import BASE, TURNS
 from tests.corrected_maps import CART, CHANGED, NO_PLAN, PLAN, box
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
-from tests.launcher.watch.console.page.test_page import MISSION, Killable
+from tests.launcher.watch.console.page.shown_mission import MISSION, Killable
 from tests.missions import make_mission
 
 pytestmark = pytest.mark.timeout(240)  # a browser has much to do on a busy machine

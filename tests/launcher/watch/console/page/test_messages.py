@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import msgspec
 import pytest
 from msgspec import structs
 from playwright.sync_api import Page, expect
@@ -13,28 +12,15 @@ from launcher.watch.console.frames import CapacityFrame, MessagesFrame, OwnerFra
 from launcher.watch.device.phone_page import FOLDERS
 from protocol.messages import Advice, Envelope
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_page import Broken
-from tests.launcher.watch.console.page.test_phone import RADIO, SPY, Advising
+from tests.launcher.watch.console.page.phone_servers import Advising
+from tests.launcher.watch.console.page.played_server import open_page, tell
+from tests.launcher.watch.console.page.shown_mission import Broken
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]
 
 NO_CHAIN = CapacityFrame(capacity=None, voice_refusal="")
 GO = Advice(epoch=1, what="go", valid_for_s=600.0, text="Go on.")
 WARNING = "Do NOT use the north stairs, the ceiling is coming down. Go back to the lobby and wait there for us."
-
-
-def open_page(page: Page, address: str) -> None:
-    """Open a page whose server and clock the test plays."""
-    page.clock.install(time=0)
-    page.clock.pause_at(1)
-    page.add_init_script(SPY + RADIO)
-    page.goto(address)
-    page.clock.run_for(10)
-
-
-def tell(page: Page, *frames) -> None:
-    page.evaluate("frames => JSON.parse(frames).forEach(tell)", msgspec.json.encode(frames).decode())
-    page.clock.run_for(300)
 
 
 def advising(advice: Advice) -> MessagesFrame:

@@ -16,9 +16,9 @@ from launcher.watch.console.contact_log import ContactLog
 from launcher.watch.console.frames import MessagesFrame, PeersFrame
 from launcher.watch.console.recorded_messages import make_reel
 from protocol.messages import Alarm, AlarmReport
-from tests.launcher.review.judging.breaks.test_measured_contact import review
-from tests.launcher.review.judging.breaks.test_one_break import MISSION, a_killed_base
-from tests.launcher.watch.console.page.test_one_moment import greeting, read
+from tests.launcher.review.judging.breaks.killed_base import MISSION, a_killed_base
+from tests.launcher.review.judging.breaks.measured_walk import review
+from tests.launcher.watch.console.page.played_server import greeting, read
 
 pytestmark = pytest.mark.long
 

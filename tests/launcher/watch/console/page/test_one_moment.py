@@ -15,7 +15,6 @@ from playwright.sync_api import Page
 
 from agents.mission import Mission, PersonTraits, Remark, Scripted
 from agents.peer.composition import Casting
-from agents.reporting.map_report import describe_map
 from launcher.describe.scenario_file.fault_timetable import Kill, Partition, Timetable
 from launcher.run.live.observer import HEARD_KINDS, TeamView
 from launcher.simulate.virtual_team.simulation import SimulatedTeam
@@ -24,12 +23,9 @@ from launcher.watch.console.fault_log import FaultLog
 from launcher.watch.console.frames import (
     CapacityFrame,
     ConsoleFrame,
-    MapFrame,
     MessagesFrame,
-    MissionFrame,
     PeersFrame,
     TextsFrame,
-    describe_mission,
 )
 from launcher.watch.console.simulated_film import SimulatedFilm
 from launcher.watch.console.worded_estimates import worded
@@ -38,34 +34,13 @@ from protocol.carrying.notices import Capacity
 from protocol.messages import ChainReport, Envelope, EstimateReport
 from tests.further import FURTHER
 from tests.launcher.watch.console.page.conftest import contacts_of, serving
-from tests.launcher.watch.console.page.test_page import MISSION, Broken
+from tests.launcher.watch.console.page.played_server import FLOOR, greeting, read
+from tests.launcher.watch.console.page.shown_mission import MISSION, Broken
 from tests.missions import make_mission
-from tests.named_floor import named_floor
 from tests.terminal_text import rows_of
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 
-FLOOR = named_floor("Office", "Lab", "Corridor")
-
-READ = """async (moments) => {
-    const { OperatorConsole } = await import(new URL("console.js", document.baseURI).href);
-    const page = Object.assign(new OperatorConsole(), { connected: true });
-    const text = (...ids) => ids.map((id) => document.getElementById(id).textContent).join(" | ");
-    return JSON.parse(moments).map((frames) => {
-        for (const frame of frames) page.take(frame);
-        page.write();
-        return {
-            colour: document.body.dataset.standing,
-            band: text("title", "detail"),
-            panels: text("facts", "persons", "alarms", "links", "talk-fault", "capacity"),
-            position: document.querySelector("[data-fact$=position] span")?.textContent ?? "",
-            team: text("peers"),
-            mayday: !document.getElementById("mayday").hidden,
-            callers: text("callers"),
-        };
-    });
-}"""
-"""Gives a console of its own the frames of each moment, and reads the page. Nothing else runs meanwhile."""
 
 OUT_OF_CONTACT = "Go back|Out of contact|broken|interrupted|does not answer|[Nn]o signal from|[Nn]o contact with"
 
@@ -93,11 +68,6 @@ def contradictions(seen: dict) -> Iterator[str]:
         yield "broken, and uncertain"
     if re.search(r"(was|heard|past the person) (at|near|in \w+ at) ", panels):
         yield "a position of the person without a bound"
-
-
-def greeting(mission: Mission) -> list[ConsoleFrame]:
-    told = MissionFrame(mission=describe_mission(mission), source="simulation", orders=())
-    return [told, MapFrame(map=describe_map(FLOOR))]
 
 
 def play(mission: Mission, faults: Timetable, seed: int) -> tuple[SimulatedFilm, list[list[ConsoleFrame]], list[str]]:
@@ -136,12 +106,6 @@ def play(mission: Mission, faults: Timetable, seed: int) -> tuple[SimulatedFilm,
             moments[-1].append(CapacityFrame(capacity=best, voice_refusal="", crew=found if mission.crew else {}))
     moments[0][:0] = greeting(mission)
     return film, moments, lines
-
-
-def read(page: Page, tmp_path: Path, moments: list[list[ConsoleFrame]]) -> list[dict]:
-    with serving(Broken(), tmp_path / "address") as door:
-        page.goto(door.address)
-        return page.evaluate(READ, msgspec.json.encode(moments).decode())
 
 
 WALK = Scripted(goals=((10.5, 1.0), (9.0, 6.0)), start_after_s=3.0, pause_s=2.0)

@@ -15,8 +15,8 @@ from launcher.watch.console.simulated_film import SimulatedFilm
 from protocol.messages import Instruction, OrderInForce, OrderReply
 from tests.agents.peer.orders.split_team import CORNER, ROBOTS, SplitTeam
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
-from tests.launcher.watch.console.page.test_messages import open_page, tell
-from tests.launcher.watch.console.page.test_page import Broken
+from tests.launcher.watch.console.page.played_server import open_page, tell
+from tests.launcher.watch.console.page.shown_mission import Broken
 
 
 @pytest.mark.long

@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 import re
-import subprocess
-import sys
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from pathlib import Path
 
 import msgspec
@@ -24,26 +21,11 @@ from launcher.watch.console.server import PAGE
 from launcher.watch.device.phone_page import FOLDERS
 from protocol.messages import Advice, Envelope
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
-from tests.launcher.watch.console.page.test_page import HALL, Broken
+from tests.launcher.watch.console.page.phone_servers import RADIO, SCENARIO, SPY, WORKING, Advising, serving_command
+from tests.launcher.watch.console.page.shown_mission import HALL
 from tests.tower import ATTIC, GROUND, LOWER_FLIGHT, UPPER, at, tower
 
-expect.set_options(timeout=PATIENCE_MS)
-
 pytestmark = pytest.mark.timeout(240)
-
-SPY = """
-window.heard = { packets: 0, loudest: 0, tones: 0, vibrations: 0, words: [] };
-const [play, sound] = [AudioBufferSourceNode.prototype.start, OscillatorNode.prototype.start];
-AudioBufferSourceNode.prototype.start = function (at) {
-    heard.packets++;
-    heard.loudest = Math.max(heard.loudest, ...this.buffer.getChannelData(0));
-    play.call(this, at);
-};
-OscillatorNode.prototype.start = function (at) { heard.tones++; sound.call(this, at); };
-navigator.vibrate = () => heard.vibrations++;
-speechSynthesis.speak = ({ text }) => heard.words.push(text);
-"""
-"""Notes what a page gives to the loudspeaker and to the motor."""
 
 
 def wait_until(page: Page, condition: str) -> None:
@@ -53,20 +35,6 @@ def wait_until(page: Page, condition: str) -> None:
             return
         page.wait_for_timeout(50)
     raise AssertionError(f"never: {condition}")
-
-
-class Advising(Broken):
-    """A server that repeats an advice, or hangs."""
-
-    advice: Advice | None = None
-
-    def greeting(self) -> list[ConsoleFrame]:
-        if self.advice is None:
-            return []
-        envelope = Envelope(sender="agent", incarnation=0, sequence=0, sent_at_s=0.0, body=self.advice)
-        return [MessagesFrame(time_s=0.0, messages=(envelope,))]
-
-    look = greeting
 
 
 def test_the_phone_signals_each_advice_and_drops_one_that_is_not_repeated(page: Page, tmp_path: Path) -> None:
@@ -220,21 +188,6 @@ def test_wait_and_go_back_are_repeated_until_they_are_obeyed_or_over(page: Page,
         assert pass_time(page, 10, 3.0) == ["Go on."]
 
 
-RADIO = """
-window.written = [];
-window.WebSocket = class {
-    constructor() {
-        window.tell = (frame) => this.onmessage({ data: JSON.stringify(frame) });
-        window.fail = () => this.onclose();
-        setTimeout(() => this.onopen(), 0);
-    }
-    send(text) { written.push(JSON.parse(text)); }
-    close() {}
-};
-"""
-"""A server that says what the test tells it, and notes what the page writes."""
-
-
 @pytest.mark.long
 def test_a_mayday_stays_until_its_end_whatever_restarts_and_not_into_the_next_mission(
     page: Page, tmp_path: Path
@@ -283,13 +236,6 @@ def test_a_mayday_stays_until_its_end_whatever_restarts_and_not_into_the_next_mi
         assert shown(mission="second") == "Go on" and page.evaluate("written") == []
 
 
-WORKING = """
-const silence = new AudioContext().createMediaStreamDestination().stream;
-speechSynthesis.getVoices = () => [{ lang: "de" }];
-navigator.wakeLock.request = async () => (window.lock = { released: false });
-"""
-
-
 @pytest.mark.long
 @pytest.mark.parametrize(
     ("defect", "name", "says"),
@@ -330,39 +276,6 @@ def test_the_styles_of_the_phone_use_nothing_that_came_after_2021() -> None:
         file.read_text() for file in (FOLDERS[0] / "phone.css", PAGE / "colours.css", PAGE / "talk/talk.css")
     )
     assert not re.findall(r"light-dark\(|color-mix\(|oklch\(|\d[dsl]v[hw]|:has\(|@layer|@container|&", styles)
-
-
-SCENARIO = """
-map = "hall.json"
-duration_s = 200
-[base]
-position = [1.0, 1.0]
-[agent]
-start = [8.5, 1.0]
-behaviour = "goals"
-[robots]
-starts = [[5.2, 5.0]]
-[radio]
-model = "sight"
-[network]
-keys = "keys"
-[anchor]
-latitude_deg = 39.9522
-longitude_deg = -75.1904
-"""
-"""A wall stands between person and base station, and the robot sees both."""
-
-
-@contextmanager
-def serving_command(folder: Path, label: str, *words: str) -> Iterator[str]:
-    """Run ``sightline`` until the block ends; the address that it prints under a label."""
-    command = [sys.executable, "-m", "launcher.cli", *words]
-    with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as process:
-        try:
-            assert process.stdout is not None
-            yield next(line.split()[1] for line in process.stdout if line.startswith(label))
-        finally:
-            process.kill()  # its peers and companions end with it
 
 
 @pytest.mark.long

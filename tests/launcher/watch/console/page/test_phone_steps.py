@@ -20,7 +20,7 @@ from typer.testing import CliRunner
 from launcher.cli import app
 from launcher.watch.device.phone_page import FOLDERS
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
-from tests.launcher.watch.console.page.test_phone import RADIO, SPY, WORKING, Advising, serving_command
+from tests.launcher.watch.console.page.phone_servers import RADIO, SPY, WORKING, Advising, serving_command
 from tests.phone_walks import walk_with_a_corner
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(240)]

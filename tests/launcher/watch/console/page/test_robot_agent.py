@@ -9,9 +9,9 @@ from msgspec import structs
 from playwright.sync_api import Page, expect
 
 from launcher.watch.console.frames import ConsoleFrame, MissionFrame, describe_mission
-from tests.launcher.test_robot_agent import OF_PERSONS
+from tests.launcher.person_words import OF_PERSONS
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_page import MISSION, Broken
+from tests.launcher.watch.console.page.shown_mission import MISSION, Broken
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 

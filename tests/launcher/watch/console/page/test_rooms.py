@@ -15,17 +15,11 @@ from launcher.watch.console.player import Player
 from launcher.watch.console.simulated_film import SimulatedFilm
 from planning.environment.original_plan import OriginalPlan
 from tests.launcher.watch.console.page.conftest import serving
+from tests.launcher.watch.console.page.played_server import MIDDLE_OF_RED
 from tests.missions import make_mission
 from tests.named_floor import ODD_NAMES, named_floor
 
 pytestmark = pytest.mark.timeout(240)  # a browser has much to do on a busy machine
-
-MIDDLE_OF_RED = """canvas => {
-  const { data, width } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
-  const red = [...Array(data.length / 4).keys()].filter((i) => data[4 * i] > data[4 * i + 1] + 100);
-  const mean = (of) => red.reduce((sum, i) => sum + of(i), 0) / red.length;
-  return red.length ? { x: mean((i) => i % width), y: mean((i) => Math.floor(i / width)) } : null;
-}"""
 
 
 @pytest.mark.long

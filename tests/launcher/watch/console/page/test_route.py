@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from protocol.messages import ChainLink, ChainReport, Envelope, Intent, State
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_crew import Repeating
+from tests.launcher.watch.console.page.repeating_team import Repeating
 from tests.missions import make_mission
 
 WATCH_TEXTS = """window.texts = {};

@@ -8,8 +8,8 @@ from playwright.sync_api import expect
 from launcher.describe.scenario_file.preparation import prepare
 from protocol.messages import Advice, ChainReport, Envelope, EstimateReport, NearestRadio, RouterStatus, State
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_crew import Repeating
-from tests.test_no_robots import CORRIDOR
+from tests.launcher.watch.console.page.repeating_team import Repeating
+from tests.step_scenarios import CORRIDOR
 
 
 @pytest.mark.long

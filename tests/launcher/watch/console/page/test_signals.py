@@ -22,8 +22,8 @@ from protocol.carrying.notices import Capacity
 from protocol.messages import ChainReport, Envelope, LinkReport, MeasuredLink, PersonContact
 from tests.launcher.crew_messages import CREW
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_crew import ROOM, Repeating
-from tests.launcher.watch.console.page.test_page import Broken
+from tests.launcher.watch.console.page.repeating_team import ROOM, Repeating
+from tests.launcher.watch.console.page.shown_mission import Broken
 from tests.missions import make_mission
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]

@@ -28,8 +28,8 @@ from launcher.watch.console.worded_estimates import worded
 from planning.environment.building_floor import BuildingFloor
 from protocol.messages import ChainLink, ChainReport, DrivingReport, Envelope, EstimateReport, Point, State
 from tests.launcher.watch.console.page.conftest import contacts_of, serving
-from tests.launcher.watch.console.page.test_page import Broken
-from tests.launcher.watch.console.page.test_rooms import MIDDLE_OF_RED
+from tests.launcher.watch.console.page.played_server import MIDDLE_OF_RED
+from tests.launcher.watch.console.page.shown_mission import Broken
 from tests.missions import make_mission
 from tests.tower import ATTIC, GROUND, LOWER_FLIGHT, UPPER, at, tower
 

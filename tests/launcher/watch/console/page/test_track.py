@@ -34,8 +34,8 @@ from protocol.messages import (
 from protocol.messages.examples import EXAMPLES
 from tests.agents.belief.tracking.stepped_walk import force_loss
 from tests.launcher.watch.console.page.conftest import serving
-from tests.launcher.watch.console.page.test_crew import Repeating
-from tests.test_steps import ROUTERS_ALONE, UPSTAIRS
+from tests.launcher.watch.console.page.repeating_team import Repeating
+from tests.step_scenarios import ROUTERS_ALONE, UPSTAIRS
 
 pytestmark = pytest.mark.long
 

@@ -18,8 +18,8 @@ from typer.testing import CliRunner
 
 from launcher.cli import app
 from tests.certificates import issue_certificate
-from tests.launcher.watch.console.page.test_page import HALL
-from tests.launcher.watch.console.page.test_phone import SCENARIO, serving_command
+from tests.launcher.watch.console.page.phone_servers import SCENARIO, serving_command
+from tests.launcher.watch.console.page.shown_mission import HALL
 from tests.launcher.watch.console.page.webkit import PATIENCE_S, eventually, free_port, open_webkit, running
 
 pytestmark = [
