@@ -164,7 +164,8 @@ class SilentRadio:
         witnesses = self._estimate.seen_by(newest_s)
 
         places = (position if name == self._name else self._place_of(name) for name in witnesses)
-        return self._hidden_m2(state.region, [place for place in places if place is not None]) < HIDDEN_M2
+        hidden = self._find_hidden(state.region, [place for place in places if place is not None])
+        return _measure_hideout_m2(state.region, hidden) < HIDDEN_M2
 
     def _is_beyond_ceiling(self, anchor: Point, now_s: float) -> bool:
         """Whether the person is probably on another level than ``anchor``, and far from ``anchor`` on foot."""
@@ -196,12 +197,24 @@ class SilentRadio:
         low_m, high_m = self._heights_m(now_s)
         return low_m <= far_m <= high_m and not low_m <= near_m <= high_m
 
-    def _hidden_m2(self, region: shapely.Geometry, places: Iterable[Point]) -> float:
-        """The area of the part of a region that no radio at ``places`` surely sees and reaches."""
+    def _find_hidden(self, region: shapely.Geometry, places: Iterable[Point]) -> shapely.Geometry:
+        """The part of a region that no radio at ``places`` surely sees and reaches."""
         hidden = region
         for place in places:
             unheard = self._hidden()(place, tile_around(region))
             if self._reach_m < math.inf:
                 unheard = shapely.union(unheard, shapely.difference(region, shapely.Point(place).buffer(self._reach_m)))
             hidden = shapely.intersection(hidden, unheard)
-        return float(shapely.area(hidden))
+        return hidden
+
+
+def _measure_hideout_m2(region: shapely.Geometry, hidden: shapely.Geometry) -> float:
+    """The area of the ``hidden`` part of a region to which the person can have walked since the last range.
+
+    Radios in one line leave a mirror image of the person, which may lie behind a wall. The person was ranged in a piece
+    of the region that is partly in sight. So wholly hidden pieces count only if there is no other.
+    """
+    pieces = shapely.get_parts(region)
+    hidden_m2 = shapely.area(shapely.intersection(pieces, hidden))
+    is_in_sight = shapely.area(pieces) - hidden_m2 >= HIDDEN_M2
+    return float(hidden_m2[is_in_sight].sum() if is_in_sight.any() else hidden_m2.sum())

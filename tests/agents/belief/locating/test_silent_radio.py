@@ -7,6 +7,7 @@ from types import SimpleNamespace
 
 import numpy as np
 import pytest
+import shapely
 from msgspec import structs
 
 from agents.belief.locating.shared_estimate import SharedEstimate
@@ -114,6 +115,21 @@ def test_a_little_hidden_ground_explains_the_silence_however_large_the_set() -> 
             assert not radio.has_failed(BASE, 3.6)
             return
     pytest.fail("no set has so little hidden ground")
+
+
+@pytest.mark.parametrize(
+    ("image", "failed"),
+    [
+        pytest.param((2.0, 9.0), True, id="nobody can have been ranged there"),
+        pytest.param((3.9, 6.1), False, id="the person may have been ranged at that corner"),
+    ],
+)
+def test_a_mirror_image_behind_a_wall_does_not_explain_the_silence(image, failed, monkeypatch) -> None:
+    estimate, radio = ranged_at((6.0, 2.0))
+    region = shapely.MultiPoint([(6.0, 2.0), image]).buffer(0.4).intersection(CORNER.polygon)
+    state = SimpleNamespace(region=region, radios=estimate.state_at(3.6).radios)
+    monkeypatch.setattr(estimate, "state_at", lambda _: state)
+    assert radio.has_failed(BASE, 3.6) == failed
 
 
 @pytest.mark.parametrize(("turns", "layer"), [(True, LOWER_FLIGHT), (True, GROUND), (False, 2)])
