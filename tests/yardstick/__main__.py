@@ -14,7 +14,7 @@ from tests.places import ROOT
 from tests.yardstick.comparing import compare
 from tests.yardstick.kept import RESULTS, read_results
 from tests.yardstick.measuring import measure_tours
-from tests.yardstick.rows import ROWS, STEP_ROWS, describe_missing, list_tours
+from tests.yardstick.rows import MANUAL_ROWS, ROWS, SHORT_ROWS, STEP_ROWS, describe_missing, list_tours
 from tests.yardstick.tables import WRITTEN_SEEDS, list_failures, of_rows, show_in_full, write_headline, write_manual
 
 
@@ -52,7 +52,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 def _write(folder: Path, commit: str) -> None:
     """Write the manual and the README."""
     kept = read_results(folder, commit)
-    if lacking := [tour.name for tour in list_tours(ROWS, WRITTEN_SEEDS) if tour.name not in kept]:
+    if lacking := [tour.name for tour in list_tours(MANUAL_ROWS, WRITTEN_SEEDS) if tour.name not in kept]:
         sys.exit(f"No table is written, because {commit} lacks {lacking[0]}; run all rows with SEEDS={WRITTEN_SEEDS}.")
     write_manual(ROOT, kept, commit)
     write_headline(ROOT, folder)
@@ -60,7 +60,8 @@ def _write(folder: Path, commit: str) -> None:
 
 def _read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.yardstick", description=__doc__)
-    parser.add_argument("rows", nargs="*", help=f"{', '.join(ROWS)}; steps: all with steps; default: all")
+    groups = {"steps": STEP_ROWS, "short": SHORT_ROWS}
+    parser.add_argument("rows", nargs="*", help=f"{', '.join([*ROWS, *groups])}; default: the rows of the manual")
     parser.add_argument("--fetched", action="store_true", help="add the walks on the floors in SIGHTLINE_DATA")
     parser.add_argument("--no-steps", action="store_true", help="rows with steps run the same walks without them")
     parser.add_argument("--against", type=lambda commit: commit[:8], help="compare with this measured commit")
@@ -70,7 +71,7 @@ def _read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--pictures", type=Path, help="a folder for the tracks of each tour")
     parser.add_argument("--results", type=Path, default=RESULTS, help="the folder of the kept results")
     options = parser.parse_args(arguments)
-    named = (row for name in options.rows or ROWS for row in (STEP_ROWS if name == "steps" else [name]))
+    named = (row for name in options.rows or MANUAL_ROWS for row in groups.get(name, [name]))
     options.rows = [*dict.fromkeys(named)]
     if unknown := [row for row in options.rows if row not in ROWS]:
         parser.error(f"there is no row '{unknown[0]}'; choose among {', '.join(ROWS)}")

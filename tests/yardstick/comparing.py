@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from statistics import mean
 
 from tests.figures.table import Table, with_interval
-from tests.yardstick.kept import DEATH_S
+from tests.yardstick.kept import DEATH_S, Result
 from tests.yardstick.rows import by_row
 from tests.yardstick.tables import Results, column, list_failures
 
@@ -14,6 +15,12 @@ CONTACT_FALLS = 0.02
 
 PROGRESS_FALLS = 0.05
 """Progress may fall by this share of itself. So nobody wins by telling the person to wait."""
+
+WORST = 3
+"""Number of walks that are named for their loss of contact."""
+
+PAIRED = {"contact": "contact", "time held": "held", "right room": "right_room"}
+"""The shares whose paired differences are given → their fields."""
 
 COLUMNS = {
     "in contact, %": column("contact", form=".1%"),
@@ -73,6 +80,7 @@ def compare(before: Results, now: Results) -> Table:
     else:
         failures.append("no tour ran in both commits")
     notes = [f"Of these {len(now)} tours, {len(judged)} ran in both commits."]
+    notes += _describe_differences({name: (before[name], now[name]) for name in judged})
     if lacking := len(now) - len(shared):
         notes.append(f"The other commit lacks {lacking}; measure them there to pool them.")
     if unequal := len(shared) - len(paired):
@@ -84,3 +92,22 @@ def compare(before: Results, now: Results) -> Table:
     elif not failures:
         notes.append("In those that ran in both, this commit is no worse.")
     return Table(("tour", *COLUMNS, "change with deaths, points"), lines, notes, failures=[*misses, *failures])
+
+
+def _describe_differences(pairs: Mapping[str, tuple[Result, Result]]) -> list[str]:
+    """The paired differences with their 95 % intervals, by the kind of link, and the walks that lose most contact."""
+    notes = []
+    for title, start in (("In all walks", ""), ("By radio", "short-radio"), ("By sight", "short-sight")):
+        own = [pair for name, pair in pairs.items() if name.startswith(start)]
+        parts = []
+        for figure, field in PAIRED.items():
+            values = [(getattr(old, field), getattr(new, field)) for old, new in own]
+            if changes := [new - old for old, new in values if None not in (old, new)]:
+                parts.append(f"{figure} {with_interval(changes, '+')}")
+        if parts:
+            notes.append(f"{title}, the paired differences in points are: {'; '.join(parts)}.")
+
+    losses = sorted((new.contact - old.contact, name) for name, (old, new) in pairs.items())
+    if worst := [f"`{name}` ({100.0 * change:+.1f})" for change, name in losses[:WORST] if change < 0.0]:
+        notes.append(f"Contact falls most in {', '.join(worst)}.")
+    return notes

@@ -16,14 +16,19 @@ from launcher.describe.scenario_file.robot_tables import Robots
 from launcher.describe.scenario_file.router_tables import RouterTable
 from launcher.describe.scenario_file.scenario import Scenario
 from tests.figures.scenarios import TOURS
-from tests.places import SHARED
+from tests.places import ROOT, SHARED
 
 SCENARIOS = Path(__file__).resolve().with_name("scenarios")
+
+PACKAGED = ROOT / "launcher" / "scenarios"
 
 FURTHER_SEEDS = 5000
 
 MISSION_S = 240.0
 """Duration of the walks of the main rows. In a short one, dropped radios hardly run out, and few goals are met."""
+
+SHORT_S = 60.0
+"""Duration of the walks of the short rows, which together compare two commits in a quarter of an hour."""
 
 TRACED_DBM = 8.0
 """At this power, the base station alone has as much contact in the traced tours as the formula would give it.
@@ -178,12 +183,77 @@ ROWS = {
     ),
 }
 
+MANUAL_ROWS = [*ROWS]
+"""The manual shows these."""
+
+ROWS |= {
+    "short-radio": Row(
+        "2 Jackals, radio links",
+        SHORT_S,
+        _find("jackals_floor12", "jackals_narrow32_as_it_is", "jackals_corridors")
+        + _find("warehouse_radio", "corridor_radio", "ring_radio", folder=PACKAGED / "benchmark"),
+        _find("jackals_floor12_as_it_is", "jackals_narrow31"),
+    ),
+    "short-radio-large": Row(
+        "4 Jackals on 2,000 m², radio links",
+        SHORT_S,
+        _find("large21_as_it_is", "large23"),
+        _find("large22_as_it_is", "narrow34_as_it_is"),
+        (0.5,),
+    ),
+    "short-radio-slow": Row(
+        "2 TurtleBot 4, radio links",
+        SHORT_S,
+        _find("turtlebots_floor11"),
+        _find("turtlebots_floor12_as_it_is"),
+    ),
+    "short-radio-routers": Row(
+        "steps, 2 TurtleBot 4 and 2 routers that the person carries",
+        SHORT_S,
+        *_WITH_STEPS,
+        routers=2,
+        has_steps=True,
+        fetched=_FETCHED_WITH_STEPS,
+    ),
+    "short-radio-others": Row(
+        "a driven robot; an announced route; storeys",
+        SHORT_S,
+        _find("driven_floor12") + _find("walls", "storeys", folder=PACKAGED),
+        _find("driven_floor12_as_it_is"),
+    ),
+    "short-sight": Row(
+        "Jackals, line-of-sight links",
+        SHORT_S,
+        _find("jackals_by_sight_floor11", "jackals_by_sight_floor12_as_it_is")
+        + sorted((PACKAGED / "benchmark-hard").glob("*_jackals*.toml")),
+        [],
+    ),
+    "short-sight-small": Row(
+        "3 to 5 small robots or TurtleBot 4, line-of-sight links",
+        SHORT_S,
+        _find("turtlebots_by_sight_floor11", "turtlebots_by_sight_floor12")
+        + _find("warehouse_sight", "corridor_sight", "ring_sight", folder=PACKAGED / "benchmark")
+        + _find("zigzag_small", "blocks_small", folder=PACKAGED / "benchmark-hard"),
+        [],
+    ),
+    "short-sight-office": Row(ROWS["office"].title, SHORT_S, ROWS["office"].files, [], (0.5,)),
+    "short-sight-others": Row(
+        "a crew; an unexplored floor; a shut door; batteries",
+        SHORT_S,
+        _find("crew", "explore", "rescue", folder=PACKAGED) + _find("batteries"),
+        [],
+    ),
+}
+
+SHORT_ROWS = [name for name in ROWS if name not in MANUAL_ROWS]
+"""These only compare two commits, so they have no figures without robots."""
+
 HEADLINE_ROWS = ["jackals", "jackals-sight", "large", "steps-carried"]
 """The README shows these."""
 
-STEP_ROWS = [name for name, row in ROWS.items() if row.has_steps]
+STEP_ROWS = [name for name in MANUAL_ROWS if ROWS[name].has_steps]
 DRIVEN_ROWS = ["driven"]
-PLAIN_ROWS = [name for name in ROWS if name not in (*STEP_ROWS, *DRIVEN_ROWS)]
+PLAIN_ROWS = [name for name in MANUAL_ROWS if name not in (*STEP_ROWS, *DRIVEN_ROWS)]
 
 NO_STEPS = "-no-steps"
 """In the name of a tour that a row with steps runs without them."""
@@ -243,7 +313,7 @@ def describe_missing(tours: Iterable[Tour]) -> str:
 
 
 def list_tours(
-    rows: Iterable[str] = ROWS, more_seeds: int = 0, *, adds_fetched: bool = False, drops_steps: bool = False
+    rows: Iterable[str] = MANUAL_ROWS, more_seeds: int = 0, *, adds_fetched: bool = False, drops_steps: bool = False
 ) -> list[Tour]:
     """The tours of some rows. The last argument bears only on the rows with steps."""
     return [

@@ -11,7 +11,17 @@ from statistics import mean
 from tests.figures.page import MEASUREMENTS_PAGE, blocks, write_block
 from tests.figures.table import Table
 from tests.yardstick.kept import DEATH_S, Result, read_results
-from tests.yardstick.rows import DRIVEN_ROWS, HEADLINE_ROWS, NO_STEPS, PLAIN_ROWS, ROWS, STEP_ROWS, by_row, is_fetched
+from tests.yardstick.rows import (
+    DRIVEN_ROWS,
+    HEADLINE_ROWS,
+    NO_STEPS,
+    PLAIN_ROWS,
+    ROWS,
+    SHORT_ROWS,
+    STEP_ROWS,
+    by_row,
+    is_fetched,
+)
 
 Results = Mapping[str, Result]
 Column = Callable[[Results], str]
@@ -100,6 +110,15 @@ DEATHS = {
     "contact lost when a relay fails, s": column("lost_s"),
     "after the worst failure, s": lambda tours: f"{max(one.lost_s for one in _deaths(tours)):.1f}",
     f"failures not healed in {DEATH_S:.0f} s": lambda tours: str(sum(not one.is_healed for one in _deaths(tours))),
+}
+SHORT = {
+    "simulated walks": _count_walks,
+    "time in contact, %": column("contact", form=".1%"),
+    "in the worst walk, %": column("contact", min, ".1%"),
+    "contact lost when a relay fails, s": column("lost_s"),
+    "progress, m/min": column("progress_m_min"),
+    "time held, %": column("held", form=".0%"),
+    "right room, % of the time": column("right_room", form=".1%"),
 }
 LOCATED = {
     "simulated walks": _count_walks,
@@ -199,6 +218,8 @@ def show_in_full(results: Results) -> str:
     if driven := of_rows(results, DRIVEN_ROWS):
         tables.append(_tabulate(DRIVEN, driven, notes=_note_refusals(driven), failures=list_failures(driven)))
         tables.append(_tabulate(ADVICE, driven))
+    if short := of_rows(results, SHORT_ROWS):
+        tables.append(_tabulate(SHORT, short, notes=_note_refusals(short), failures=list_failures(short)))
     return "\n\n".join(tables)
 
 

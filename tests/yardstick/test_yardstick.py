@@ -34,13 +34,23 @@ from tests.yardstick.comparing import compare
 from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import RESULTS, Death, Result, read_results
-from tests.yardstick.rows import FETCHED, HEADLINE_ROWS, PLAIN_ROWS, ROWS, STEP_ROWS, Tour, list_tours
+from tests.yardstick.rows import (
+    FETCHED,
+    HEADLINE_ROWS,
+    MANUAL_ROWS,
+    PLAIN_ROWS,
+    ROWS,
+    SHORT_ROWS,
+    STEP_ROWS,
+    Tour,
+    list_tours,
+)
 from tests.yardstick.tables import BLOCKS, WRITTEN_SEEDS, find_commit, of_rows, show_headline, show_in_full
 from tests.yardstick.touring import judge_advice, run_tour
 from tests.yardstick.without_robots import contact_without_robots, walk_alone
 
 DOCUMENTS = (MEASUREMENTS_PAGE, "README.md")
-WRITTEN = list_tours(ROWS, WRITTEN_SEEDS)
+WRITTEN = list_tours(MANUAL_ROWS, WRITTEN_SEEDS)
 REFUSED = Result(duration_s=240.0, contact=0.1, refusal="the door is too narrow")
 
 
@@ -202,6 +212,24 @@ def test_no_worse_means_two_points_of_contact_a_twentieth_of_progress_and_no_fai
     table = compare(*({f"large/{number}": one for number, one in enumerate(side)} for side in (before, now)))
     assert "".join(table.failures) == said
     assert ("no worse" in table.markdown()) == (not said)
+
+
+def test_half_of_the_forty_short_walks_are_by_radio_as_their_rows_say():
+    tours = list_tours(SHORT_ROWS)
+    by_radio = [tour.read()[0].radio.links == "radio" for tour in tours]
+    assert by_radio == [tour.row.startswith("short-radio") for tour in tours]
+    assert (len(tours), sum(by_radio)) == (40, 20)
+
+
+def test_a_comparison_gives_paired_differences_by_the_kind_of_link_and_the_worst_walks():
+    names = ["short-radio/a", "short-radio/b", "short-radio/c", "short-sight/d"]
+    before = dict.fromkeys(names, result(0.9, held=0.2))
+    now = {name: result(contact, held=0.1) for name, contact in zip(names, (0.8, 0.9, 1.0, 0.7), strict=True)}
+
+    shown = compare(before, now).markdown()
+    assert "By radio, the paired differences in points are: contact +0.0 ± 24.8; time held -10.0 ± 0.0." in shown
+    assert "By sight, the paired differences in points are: contact -20.0; time held -10.0." in shown
+    assert "Contact falls most in `short-sight/d` (-20.0), `short-radio/a` (-10.0)." in shown
 
 
 def test_a_comparison_pairs_only_walks_of_equal_duration():
@@ -370,7 +398,7 @@ def test_the_readme_and_the_manual_show_all_kept_tours_of_the_commit_that_they_n
 def test_each_row_of_the_documents_has_at_least_four_walks():
     thesis = blocks((ROOT / THESIS_PAGE).read_text(encoding="utf-8"))["thesis"]
     assert int(re.search(r"Missions on each map: (\d+)", thesis)[1]) >= 4
-    assert min(sum(tour.row == row for tour in WRITTEN) for row in ROWS) >= 4
+    assert min(sum(tour.row == row for tour in WRITTEN) for row in MANUAL_ROWS) >= 4
 
 
 def staged(folder, shape, text):

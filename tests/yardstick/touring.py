@@ -22,8 +22,20 @@ from tests.yardstick.deaths import BranchingTour
 from tests.yardstick.decisions import count_coverable, count_goal_jumps
 from tests.yardstick.kept import Result
 from tests.yardstick.picture import draw_tour
-from tests.yardstick.rows import ROWS, Tour
+from tests.yardstick.rows import ROWS, SHORT_ROWS, Tour
 from tests.yardstick.without_robots import STEP_S, contact_without_robots, progress_alone_m_min, true_radio, walk_alone
+
+
+class _FirstWalk(WalkRecorder):
+    """Keeps the goals of the first person of a crew, or of the only person."""
+
+    def __init__(self, person: str) -> None:
+        super().__init__()
+        self._person = person
+
+    def record(self, time_s, peer, record) -> None:
+        if peer == self._person:
+            super().record(time_s, peer, record)
 
 
 def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None = None) -> Result:
@@ -44,16 +56,17 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         return Result(duration_s=scenario.duration_s, contact=alone, no_relays=alone, breadcrumbs=dropped, refusal=why)
     branching = BranchingTour(ready, [share * scenario.duration_s for share in ROWS[tour.row].deaths_at])
     began_s = time.process_time()
-    trace = branching.run(walk := WalkRecorder())
+    trace = branching.run(walk := _FirstWalk(ready.mission.tracked_agent.name))
     simulation_s = round(time.process_time() - began_s, 1)
     metrics = measure(trace, floor)
     alone = None
     dropped = None
     coverable = None
-    if trace.radio.links == "radio":
+    is_short = tour.row in SHORT_ROWS
+    if trace.radio.links == "radio" and not is_short:
         (person,) = (one for one in trace.trails if one.role == "tracked_agent")
         alone, dropped = baselines(person.positions_at(np.arange(0.0, trace.duration_s, STEP_S)))
-    if trace.radio.links == "radio" and scenario.robot_count:
+    if trace.radio.links == "radio" and scenario.robot_count and not is_short:
         robot = next(one for one in trace.trails if one.role == "robot")
         half_width_m = max((abs(y) for _, y in robot.footprint), default=robot.radius_m)
         driven = floor.inflated(half_width_m, containing=robot.position(0))
@@ -66,7 +79,7 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
         contact=round(counted_shares(metrics)[0].chain_connected, 4),
         longest_break_s=round(max((one.lasted_s for one in metrics.chain_breaks), default=0.0), 1),
         progress_m_min=round(60.0 * walk.gained_m(GeodesicMap(floor)) / trace.duration_s, 1),
-        free_m_min=round(progress_alone_m_min(tour.file, scenario, ground), 1),
+        free_m_min=None if is_short else round(progress_alone_m_min(tour.file, scenario, ground), 1),
         goals_reached=walk.goals[0],
         goals_given_up=walk.goals[1],
         goals_at_limit=walk.goals[2],
@@ -84,9 +97,9 @@ def run_tour(tour: Tour, duration_s: float | None = None, pictures: Path | None 
 
 
 def judge_advice(metrics: Metrics, *, heeds: bool) -> dict[str, float]:
-    """The fields of a result that say what the advice has asked of the only person."""
+    """The fields of a result that say what the advice has asked of the first person."""
     unadvised = HoldingFigures(held_s=0.0, at_limit_s=0.0, most_changes=0, stalls=())
-    (figures,) = metrics.holding.values() or [unadvised]
+    figures = next(iter(metrics.holding.values()), unadvised)
     fields = {"at_limit": round(figures.at_limit_s / metrics.duration_s, 4), "most_changes": figures.most_changes}
 
     # Advice holds nobody who ignores it, and a stall is a part of the time held.
