@@ -82,10 +82,10 @@ def test_a_change_in_what_a_policy_reads_changes_its_figures_unless_the_user_res
     assert resumed == retuned
 
 
-@pytest.mark.parametrize("end", [b"", b"\n\n", b"\r\n  \n"])
-def test_a_file_that_a_user_has_edited_loses_no_line(end):
+@pytest.mark.parametrize(("mark", "end"), [(b"", b""), (b"", b"\n\n"), (b"\xef\xbb\xbf", b"\r\n  \n")])
+def test_a_file_that_a_user_has_edited_loses_no_line(mark, end):
     lines = [json.dumps(to_builtins(structs.replace(ONE, state=state))).encode() for state in ("a", "b", "b")]
-    Path("missions.jsonl").write_bytes(lines[0] + b"\n\n" + b"\n".join(lines[1:]) + end)
+    Path("missions.jsonl").write_bytes(mark + lines[0] + b"\n\n" + b"\n".join(lines[1:]) + end)
     file = OutcomeFile(Path("missions.jsonl"))
     assert [*file.read()] == ["a", "b"]
 
