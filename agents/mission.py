@@ -660,15 +660,12 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
         return tuple(entry for entry in self.roster if entry.role == "robot")
 
 
-def brief(mission: Mission | Briefing) -> Briefing:
-    """Return the briefing that the peers get for a mission. A briefing is returned as it is.
+def brief(mission: Mission) -> Briefing:
+    """Return the briefing that the peers get for a mission.
 
     Raises:
         RosterFault: the roster is invalid.
     """
-    if isinstance(mission, Briefing):
-        return mission
-
     robots = {robot.name: _traits_of(mission, robot.name) for robot in mission.robots}
     has_driver = any(one.has_driver for one in robots.values())
     team = Team(

@@ -67,7 +67,7 @@ def simulate_scenario(
     duration_s: float | None = None,
     on_message: Listener | None = None,
     record: str | PathLike[str] | None = None,
-    quick: bool = False,  # noqa: ARG001 - programs pass it
+    quick: bool = False,  # noqa: ARG001 - the manual has shown it
 ) -> Metrics:
     """Run a scenario in virtual time, as ``sightline simulate`` does. Equal arguments give equal results.
 

@@ -100,8 +100,9 @@ def cross_layers() -> None:
 def hold_chains() -> None:
     """Find when a chain holds."""
     from planning.links.chain_holds import chain_holds
+    from planning.links.link_model import LinkModel
 
-    chain_holds(_rooms(), POINTS[None], POINTS[None, :1])
+    chain_holds(LinkModel(_rooms()), POINTS[None], POINTS[None, :1])
 
 
 def propose_chains() -> None:

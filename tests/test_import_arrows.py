@@ -104,7 +104,7 @@ MAY_USE = {
     "launcher/review/pages": "agents agents/belief agents/core agents/reporting planning/environment"
     " planning/map_files planning/world protocol/messages",
     "launcher/review/survey": "agents agents/belief agents/core agents/leader planning/environment planning/paths"
-    " planning/radio planning/world protocol/messages",
+    " planning/links planning/radio planning/world protocol/messages",
     "launcher/review/trace": "agents agents/belief agents/core agents/reporting agents/simulated"
     " planning/environment planning/radio protocol/carrying protocol/messages protocol/tree",
     "launcher/run/hosts": "agents agents/belief agents/core agents/estimators agents/hardware agents/peer"

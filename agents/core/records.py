@@ -502,10 +502,3 @@ AnyRecord: TypeAlias = (
     | MaydaySent
     | OrderReceived
 )
-
-
-def in_words(deployment: DeploymentOrder) -> str:
-    """The former name of :func:`agents.core.wording.describe_cost`."""
-    from agents.core.wording import describe_cost  # readers of a journal need not load the map's libraries
-
-    return describe_cost(deployment)

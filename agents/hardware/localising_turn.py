@@ -15,7 +15,6 @@ from typing import Final
 from agents.core.briefing import RobotTraits
 from agents.core.scanned import Scanned
 from agents.driver import Pose
-from agents.driver import TurningBody as TurningBody  # programs import it from here
 from agents.hardware.checked_answers import Wrong, checked_pose
 from agents.hardware.troubles import Troubles
 from agents.hardware.turning_room import TurningRoom

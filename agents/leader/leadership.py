@@ -55,7 +55,7 @@ class Planner(Protocol):
     def prepare(self) -> None:
         """Build or load all that planning needs."""
 
-    def object_to(self, place: Point, robot: str | None = None) -> str:
+    def object_to(self, place: Point, robot: str | None) -> str:
         """Why ``robot`` cannot be sent to a position; empty if it can. Without ``robot``: why no robot can."""
 
     def plan(self, request: PlanRequest) -> PlanResult:

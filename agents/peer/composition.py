@@ -7,7 +7,7 @@ come from :mod:`agents.simulated`, which knows the whole mission and the true fl
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from copy import copy
 from functools import partial
 from pathlib import Path
@@ -228,19 +228,6 @@ class Casting:
             if isinstance(source, BaseRadio | PeerSensors):
                 parts.append(Barometer(source.read_pressure, partial(_tell_heights, parts)))
         return Mind(parts), body
-
-    def cast_quick(
-        self,
-        starts_s: Mapping[str, float],
-        has_majority: Callable[[], bool],  # noqa: ARG002 - programs pass it
-    ) -> dict[str, tuple[Role, PeerBody]]:
-        """Compose the role and the body of every peer, by name, as :meth:`cast` does.
-
-        Args:
-            starts_s: the time at which each peer starts.
-            has_majority: has no effect, because the voters elect their leader by messages.
-        """
-        return {name: self.cast(name, now_s=starts_s[name]) for name in brief(self._mission).team.starts}
 
     def _make_body(self, briefing: Briefing, name: str, incarnation: int, parts: Sequence[Part]) -> PeerBody:
         mission = self._mission

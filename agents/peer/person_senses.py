@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from copy import copy
 from typing import Final
 
 from agents.belief.locating.announced_place import AnnouncedPlace
@@ -203,18 +202,6 @@ class PersonSenses:
     def sight(self) -> AgentSight:
         """Return the geometry of the present map: where the person's disc can be, and from where it is visible."""
         return self._tables().sight_of(self.person.name)
-
-    def lent_to(self, robot: str, estimate: SharedEstimate | None) -> PersonSenses:
-        """Return a copy for another voter of this process, which shares this voter's track of the person.
-
-        If ``estimate`` is given, the other voter adds the ranges of its own radio to that estimate.
-        """
-        other = copy(self)
-        other._name = robot
-        if estimate is not None:
-            other.source = other.estimate = estimate
-            other.ranger = other._build_ranger(estimate)
-        return other
 
     def heard_s(self) -> float:
         """Return the time at which the person was last ranged or heard; -inf: never."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, NamedTuple
@@ -120,7 +120,10 @@ class VoterFactory:
         voter = VoterBuilder(self, briefing, allegiance, incarnation, now_s, notary.began_s)
         moving = voter.moving()
         tree = voter.tree()
-        return voter.assemble([*voter.knowing, *moving, tree, *voter.leading(tree), *voter.taking_orders(notary)])
+        parts = [*voter.knowing, *moving, tree, *voter.leading(tree), *voter.taking_orders(notary)]
+
+        rangers = {person: senses.ranger for person, senses in voter.senses.items() if senses.ranger is not None}
+        return VoterParts(parts, rangers, voter.meter, voter.reports)
 
 
 class VoterBuilder:
@@ -259,11 +262,6 @@ class VoterBuilder:
             )
             self.knowing.append(self.held)
         self.knowing.append(self.margin_watch)
-
-    def assemble(self, parts: list[Part]) -> VoterParts:
-        """The voter that consists of these components, in this order."""
-        rangers = {person: one.ranger for person, one in self.senses.items() if one.ranger is not None}
-        return VoterParts(parts, rangers, self.meter, self.reports)
 
     def tables(self) -> MapTables:
         """The tables of the present map. Every component reads the map through this method."""
@@ -441,8 +439,8 @@ class VoterBuilder:
         )
         return TeamTree(team, allegiance, orders, reports, surroundings)
 
-    def leading(self, tree: TeamTree, advised: Collection[str] | None = None) -> list[Part]:
-        """The components that work while this voter leads. ``advised`` lists the persons to advise; None: all."""
+    def leading(self, tree: TeamTree) -> list[Part]:
+        """The components that work while this voter leads."""
         briefing = self.briefing
         allegiance = self.allegiance
         orders = self.orders
@@ -497,7 +495,7 @@ class VoterBuilder:
             parts.append(survey)
         if name == team.base:
             parts.append(MaydayRelay(team.persons, self.instructions, leadership.note_mayday))
-        parts += [leadership, *self._telling(leadership, requests, advised), *self._choosing_radios()]
+        parts += [leadership, *self._telling(leadership, requests), *self._choosing_radios()]
         building = tables().world.free.building
         if self.held is not None and briefing.drives_in_parts:
             parts += [
@@ -553,7 +551,7 @@ class VoterBuilder:
             if isinstance(one.tracker, RangedTracker)
         ]
 
-    def _telling(self, leadership: Leadership, requests: RequestMaker, advised: Collection[str] | None) -> list[Part]:
+    def _telling(self, leadership: Leadership, requests: RequestMaker) -> list[Part]:
         """Build the components that report the mission's state to the operator, and advise the persons."""
         team = self.briefing.team
         radio = self.briefing.radio
@@ -611,7 +609,6 @@ class VoterBuilder:
                 is_leaving=partial(attendance.is_leaving, person),
             )
             for person, one in self.senses.items()
-            if advised is None or person in advised
         }
 
         requests.held_course = lambda name, at_s: advisors[name].find_held_course(at_s) if name in advisors else None

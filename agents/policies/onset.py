@@ -7,7 +7,7 @@ after the other. A *way* is the path of one member through the stages.
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from msgspec import structs
@@ -39,12 +39,6 @@ class Onset:
     """The stages before the onset that the leader has released, but that some robot has not finished yet."""
     backlog_s: Mapping[str, float] = field(default_factory=dict)
     """Robot → the time that it needs, at full speed, for the kept stages that it has not finished."""
-    stays: Mapping[str, Point] = field(default_factory=dict)
-    """Always empty, since no robot hands back released stages."""
-
-    def taken_back(self, robots: Collection[str]) -> Onset:  # noqa: ARG002 - programs pass it
-        """The same onset, since no robot hands back released stages."""
-        return self
 
     def continued(self, motion: OrderedMotion) -> OrderedMotion:
         """The kept stages followed by ``motion``, which begins at ``places``. Plan and stage numbers are the onset's.

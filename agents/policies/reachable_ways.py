@@ -24,7 +24,6 @@ from agents.belief.tracking.search_map import SearchMap, SearchMaps, middle_of
 from agents.policies import constants
 from agents.policies.whereabouts import Aim, Whereabouts
 from planning.arrays import Floats, Ints
-from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
@@ -41,7 +40,7 @@ class ReachableWays:
     Args:
         geodesics: shortest paths of the person.
         speed_m_s: the person's greatest speed.
-        sight: the map in which robots see the person, or the link model on it.
+        sight: the links by which robots see the person.
         home: the position assumed for the person before the first range, so that the robots wait there.
         table: the result of :func:`agents.belief.tracking.samples.spread`, if it is known.
     """
@@ -50,7 +49,7 @@ class ReachableWays:
         self,
         geodesics: GeodesicMap,
         speed_m_s: float,
-        sight: Environment | LinkModel,
+        sight: LinkModel,
         home: Point,
         table: GeodesicTable | None = None,
     ) -> None:
@@ -77,15 +76,6 @@ class ReachableWays:
             The new search map; None while the person's tag answers.
         """
         return self.search_maps.update(known, target, eyes, now_s)
-
-    @property
-    def hides(self) -> Floats:
-        """The positions (n, 2) at which a search map has its probabilities; metres."""
-        return self._nodes
-
-    def chances(self, known: SearchMap, now_s: float) -> Floats:
-        """See :meth:`agents.belief.tracking.search_map.SearchMaps.chances`."""
-        return self.search_maps.chances(known, now_s)
 
     def likely(self, target: TargetSet, seeing: Floats, silent: Floats) -> TargetSet:
         """See :meth:`agents.belief.tracking.search_map.SearchMaps.likely`."""

@@ -135,8 +135,6 @@ class PlanRequest:
     :attr:`tasks` instead."""
     lost: Mapping[str, Floats] = field(default_factory=dict)
     """For each robot that is lost or excluded from planning: its possible positions, (m, 2) float."""
-    in_way: Floats | None = None
-    """Always None. Robots make way for the person by themselves, so the leader does not plan for that."""
     sent: Mapping[str, Point] = field(default_factory=dict)
     """Robot that an operator has sent somewhere → its goal. The chain is planned without these robots."""
     homeward: Mapping[str, Point] = field(default_factory=dict)
@@ -144,8 +142,6 @@ class PlanRequest:
     them."""
     recalled: frozenset[str] = frozenset()
     """The robots in :attr:`sent` that must go home at once to charge. No operator has sent them."""
-    must_arrive: bool = False
-    """Whether a robot has been sent home and has to get there even if the chain breaks."""
     tree_rests: bool = False
     """Whether the tree of links has just changed. The tree is then kept, unless it gives no chain. This applies only to
     a team that drives in stages."""
@@ -197,19 +193,6 @@ class PlanRequest:
             targets=(target,),
             previous=None if previous is None else previous.for_person(target.name),
             memory=replace(self.memory, search_map=search_map),
-        )
-
-    @property
-    def least_able(self) -> RobotTraits:
-        """The worst traits in the team: the largest radius, the lowest speed, the greatest errors and braking."""
-        robots = self.robots.values()
-        return RobotTraits(
-            radius_m=max(robot.radius_m for robot in robots),
-            speed_m_s=min(robot.speed_m_s for robot in robots),
-            pose_error_m=max(robot.pose_error_m for robot in robots),
-            tracking_error_m=max(robot.tracking_error_m for robot in robots),
-            braking_s=max(robot.braking_s for robot in robots),
-            braking_m=max(robot.braking_m for robot in robots),
         )
 
     @property

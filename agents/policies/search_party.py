@@ -26,7 +26,6 @@ import numpy as np
 from agents.belief.tracking.constants import SEARCH
 from agents.policies.fleet import Fleet
 from planning.arrays import Bools, Floats, Ints
-from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.placements.placement_graph import PlacementGraph
 from planning.trees.relays import count_links
@@ -37,7 +36,7 @@ class SearchParty:
     """Spreads searching robots over one map.
 
     Args:
-        environment: the map in which robots see the person, or the link model on it.
+        links: the links by which robots see the person.
         graph: the N placements at which robots can stand.
         hides: (n, 2) float, metres: the positions of the search map.
         apart_m: least distance between two robots.
@@ -48,7 +47,7 @@ class SearchParty:
 
     def __init__(
         self,
-        environment: Environment | LinkModel,
+        links: LinkModel,
         graph: PlacementGraph,
         hides: Floats,
         *,
@@ -59,7 +58,7 @@ class SearchParty:
     ) -> None:
         self._joined = joined
         self._fleet = fleet or {}
-        self._links = LinkModel.of(environment)
+        self._links = links
         self._graph = graph
         self._hides = hides
         self._apart_m = apart_m

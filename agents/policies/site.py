@@ -15,7 +15,7 @@ from agents.policies.chain_planner import ChainPlanner
 from agents.policies.roadmap import Roadmap
 from agents.policies.routed_chain import RoutedChain
 from agents.policies.search import plan_search
-from agents.policies.situation import PlannedPosts, Posts, Situation
+from agents.policies.situation import PlannedPosts, Situation
 from agents.policies.whereabouts import Whereabouts, announce
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
@@ -44,49 +44,21 @@ class Site:
     apart_m: float
     """The least distance between the goals of two robots."""
 
-    def __init__(
-        self,
-        environment: Environment,
-        base: Point,
-        planner: ChainPlanner | Roadmap,
-        *,
-        robot_speed_m_s: float,
-        agent_speed_m_s: float,
-        apart_m: float,
-    ) -> None:
-        self.environment = environment
-        self.base = base
-        self.robot_speed_m_s = robot_speed_m_s
-        self.agent_speed_m_s = agent_speed_m_s
-        self.apart_m = apart_m
-        self._source = planner
-
-    @classmethod
-    def of(cls, roadmap: Roadmap) -> Site:
-        """The site of a mission."""
-        team = roadmap.team
-        return cls(
-            roadmap.links.sight,
-            team.base_position,
-            roadmap,
-            robot_speed_m_s=team.least_robot_speed_m_s,
-            agent_speed_m_s=team.person_speed_m_s,
-            apart_m=roadmap.apart_m,
-        )
-
-    @property
-    def roadmap(self) -> Roadmap:
-        """The team, its world, and all tables derived from them. Raises ValueError for a site made by hand."""
-        if not isinstance(self._source, Roadmap):
-            raise ValueError("this policy needs the site of a mission: build it with Site.of")
-        return self._source
+    def __init__(self, roadmap: Roadmap) -> None:
+        self.roadmap = roadmap
+        """The team, its world, and all tables derived from them."""
+        self.environment = roadmap.links.sight
+        self.base = roadmap.team.base_position
+        self.robot_speed_m_s = roadmap.team.least_robot_speed_m_s
+        self.agent_speed_m_s = roadmap.team.person_speed_m_s
+        self.apart_m = roadmap.apart_m
 
     @property
     def seed(self) -> int:
         """The mission's seed, for generators of your own."""
         if (run := present_run()) is not None:  # simulated missions with several seeds share a site
             return run.seed
-        return self._source.briefing.seed if isinstance(self._source, Roadmap) else 0
+        return self.roadmap.briefing.seed
 
     @property
     def space(self) -> Space:
@@ -95,7 +67,7 @@ class Site:
 
     @property
     def _planner(self) -> ChainPlanner:
-        return self._source.deployments if isinstance(self._source, Roadmap) else self._source
+        return self.roadmap.deployments
 
     @property
     def placements(self) -> PlacementGraph:
@@ -152,10 +124,7 @@ class Site:
     def _leave_doors(self, goals: Iterable[Point], place: Point, obstacles: Sequence[Point]) -> list[Point]:
         """The goals of a chain to ``place``, each moved out of a door's mouth if it keeps both its links there."""
         chain = [self.base, *goals, place]
-        if not isinstance(self._source, Roadmap):
-            return chain[1:-1]
-
-        mouths = self._source.mouths
+        mouths = self.roadmap.mouths
         for row in 1 + np.flatnonzero(mouths.contain(np.array(chain[1:-1]))):
             before, goal, after = chain[row - 1 : row + 2]
             others = (*chain[1:row], *chain[row + 1 : -1], *obstacles)
@@ -171,12 +140,6 @@ class Site:
                     break
         return chain[1:-1]
 
-    def foresight(self, situation: Situation) -> Posts:
-        """The whole deployment that the reference planner would choose, for policies that change only a part of it."""
-        plan = self._planner.plan(situation.whereabouts, situation.robots, situation.previous, situation.obstacles)
-        spares = {place.robot: place.position for place in plan.placements if place.spare}
-        return Posts({relay.robot: relay.position for relay in plan.relays}, spares)
-
     def search(self, situation: Situation, *, keeps_relays: bool) -> PlannedPosts:
         """The goals of robots that search for a person whom no radio ranges (:mod:`agents.policies.search`)."""
         return PlannedPosts.of(plan_search(self.roadmap, situation, keeps_relays=keeps_relays))
@@ -187,10 +150,8 @@ class Site:
 
     def may_be_floor(self, place: Point) -> bool:
         """Whether a position outside the map's free space may still be floor, as in unexplored space."""
-        if not isinstance(self._source, Roadmap):
-            return False
-        world = self._source.world
-        return (world.is_revised or self._source.team.envelope.scanner) and bool(world.possible.contains([place])[0])
+        world = self.roadmap.world
+        return (world.is_revised or self.roadmap.team.envelope.scanner) and bool(world.possible.contains([place])[0])
 
     def inside(self, place: ArrayLike) -> Point:
         """The nearest position where a robot can stand."""

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
-from launcher.commands.options import ClusterOption, Quick, check_recording, look_in_present_folder, machines_of
+from launcher.commands.options import ClusterOption, check_recording, look_in_present_folder, machines_of
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.terminal import busy, check_option, err, plainly, print_table, tell
 from launcher.wording import counted, printable
@@ -117,7 +117,6 @@ def evaluate(
         bool, typer.Option("--resume", help="Also reuse missions that ran code of your own, which must be unchanged.")
     ] = False,
     record: Annotated[Path | None, typer.Option(help="Write the recording of the first mission (.rrd).")] = None,
-    quick: Quick = False,  # noqa: ARG001 - scripts pass it
     cluster: ClusterOption = None,
     sweep: Annotated[
         list[str] | None,

@@ -62,7 +62,6 @@ ClusterOption = Annotated[
         help="Simulate on the workers of this Dask scheduler; see docs/reference/planning.md.",
     ),
 ]
-Quick = Annotated[bool, typer.Option("--quick", hidden=True, help="Has no effect.")]
 Verbose = Annotated[bool, typer.Option("--verbose", help="Print all figures and tables before the verdict.")]
 AsJson = Annotated[bool, typer.Option("--json", help="Print JSON instead of text.")]
 

@@ -18,7 +18,6 @@ from launcher.commands.options import (
     DurationOption,
     FaultFile,
     GifOption,
-    Quick,
     ScenarioOrMap,
     Verbose,
     WithConsole,
@@ -70,7 +69,6 @@ def simulate(
         Path | None, typer.Option(metavar="FILE.html", help="Write a page with pictures about the first mission.")
     ] = None,
     verbose: Verbose = False,
-    quick: Quick = False,  # noqa: ARG001 - scripts pass it
     cluster: ClusterOption = None,
     picture: GifOption = None,
     seed: Annotated[int | None, typer.Option(help="Seed of the first mission, instead of the scenario's.")] = None,
@@ -213,7 +211,7 @@ def _simulate(
 
     if as_json:
         figures = [{"seed": seed, **to_builtins(metrics)} for seed, metrics in results.items()]
-        print_json({"scenario": str(file), "took_s": round(took_s, 3), "quick": False, "missions": figures})
+        print_json({"scenario": str(file), "took_s": round(took_s, 3), "missions": figures})
     else:
         if verbose:
             _print_details(results, None if console else took_s)

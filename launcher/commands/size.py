@@ -86,8 +86,6 @@ def size(
             "are tried. In a building it stays on its storey.",
         ),
     ] = None,
-    full: Annotated[bool, typer.Option("--full", hidden=True, help="Has no effect.")] = False,  # noqa: ARG001
-    checks: Annotated[int | None, typer.Option(hidden=True, help="Has no effect.")] = None,  # noqa: ARG001
     seed: Annotated[int | None, typer.Option(help="Seed of the tours, instead of the scenario's.")] = None,
     radio: RadioOption = None,
     climbs: Climbs = False,

@@ -5,7 +5,6 @@ from __future__ import annotations
 import numpy as np
 
 from planning.arrays import Bools, Floats, Int8s
-from planning.environment import Environment
 from planning.kernel import callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.links.link_model import LinkModel
@@ -16,11 +15,11 @@ HIDDEN = -1
 """The states of a link in the cache: not tested yet, present, or absent."""
 
 
-def chain_holds(links: Environment | LinkModel, team: Floats, agents: Floats, blind: int = 0) -> Bools:
+def chain_holds(links: LinkModel, team: Floats, agents: Floats, blind: int = 0) -> Bools:
     """Whether direct links join a team's first member to an agent, directly or through others.
 
     Args:
-        links: the link model, or a map in which every line of sight is a link. Routers count only as members.
+        links: the link model. Routers count only as members.
         team: (t, k, 2) float, metres, map frame: positions of the k members at each time, all in free space.
         agents: (p, t, 2) float, likewise: positions of an agent on each of p paths.
         blind: number of members, at the end of the team, that link to other members but not to the agent.
@@ -31,7 +30,7 @@ def chain_holds(links: Environment | LinkModel, team: Floats, agents: Floats, bl
     Complexity: O(t k (k + p) s) at worst for the s triangles that a line passes. Links between members that have not
     moved are not tested again.
     """
-    tables = LinkModel.of(links).without_routers.tables
+    tables = links.without_routers.tables
     holds: Bools = _chain_holds(np.ascontiguousarray(team), np.ascontiguousarray(agents), tables, blind)
     return holds
 

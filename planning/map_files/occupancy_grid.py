@@ -38,14 +38,14 @@ from planning.environment.space_parts import find_part
 from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.grey_walls import describe_grey_walls
 from planning.map_files.grid_corners import count_cell_corners, count_sure_corners
-from planning.map_files.grid_file import GRID_SOURCE, SPECK_AREA_M2, BadGrid, GridFile
+from planning.map_files.grid_file import GRID_SOURCE, BadGrid, GridFile
 from planning.map_files.grid_image import GridCells, count_values, read_cells
 from planning.map_files.outer_ground import find_building, is_ground
 
 if TYPE_CHECKING:
     from planning.environment import Environment
 
-__all__ = ["SPECK_AREA_M2", "BadGrid", "load_occupancy_grid", "outline_grid"]
+__all__ = ["BadGrid", "load_occupancy_grid", "outline_grid"]
 
 WHOLE_FLOOR = 0.9
 """If the floor has less than this share of the free cells, an assumption reports that. Scans always have some free

@@ -27,7 +27,7 @@ from planning.arrays import Bools, Floats, Int8s, Ints
 from planning.kernel import borrowing, callee, kernel
 from planning.links.link_model import LinkModel
 from planning.motion.team_roadmap import TeamRoadmap, see_throughout, watches
-from planning.scheduling.order_search import is_joined
+from planning.scheduling.step_rules import is_joined
 
 GREED: Final = 3.0
 """Weight of a remaining metre, relative to a covered one."""

@@ -20,11 +20,11 @@ from planning.environment.connectivity import component_labels
 from planning.motion.team_roadmap import see_throughout
 from planning.motion.team_task import Level, TeamTask
 from planning.motion_plan import Schedule
-from planning.scheduling.order_search import Demand, is_joined
 from planning.scheduling.pair_clearance import segment_distance
 from planning.scheduling.pair_tables import APART, SEES, PairTables, make_tables
 from planning.scheduling.path_elements import cut_path
 from planning.scheduling.staging import choose_cuts, time_stages
+from planning.scheduling.step_rules import Demand, is_joined
 
 LONGEST_PIECE_M: Final = 1.0
 """Greatest length of the pieces into which runs are cut, metres. Stages begin and end only between pieces."""

@@ -90,17 +90,16 @@ class TeamRoadmap:
         return by_place, by_edge
 
 
-def make_roadmap(environment: Environment | LinkModel, free: Environment, places: Floats) -> TeamRoadmap:
+def make_roadmap(links: LinkModel, free: Environment, places: Floats) -> TeamRoadmap:
     """Make a roadmap by joining places.
 
     Args:
-        environment: the link model, or the map as drawn.
+        links: the link model.
         free: where the robots' centres can be.
         places: (N, 2) float, metres; places outside of ``free`` have no edges.
 
     Complexity: O(N² + N v s) for v places in view and the s triangles that a line of sight passes.
     """
-    links = LinkModel.of(environment)
     return _build(links, free, places, links.matrix(places), np.zeros((0, 2), dtype=np.int64), 0)
 
 
@@ -121,9 +120,8 @@ def extend_roadmap(roadmap: TeamRoadmap, free: Environment, places: Floats) -> T
     return extended
 
 
-def see_throughout(environment: Environment | LinkModel, path: Floats, other: Floats) -> bool:
+def see_throughout(links: LinkModel, path: Floats, other: Floats) -> bool:
     """Whether every point of a path (m, 2), metres, is linked with every point of another (n, 2). O(m n w)."""
-    links = LinkModel.of(environment)
     table = np.zeros((2 * len(path) - 1, 2 * len(other) - 1), dtype=np.uint8)
     mark_sight(path, np.arange(len(path)), other, np.arange(len(other)), links.sight.triangles, table, 1)
     return bool(table.all() and (not links.is_limited or links.carries(path[:, None], other).all()))

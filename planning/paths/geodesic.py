@@ -148,11 +148,6 @@ class GeodesicMap:
         find_all_paths(self.paths)
         return self.paths[2], self.paths[3]
 
-    @property
-    def corner_lengths(self) -> Floats:
-        """(r, r) float, metres: the lengths of :attr:`corner_paths`."""
-        return self.corner_paths[0]
-
     def _read_point(self, p: ArrayLike) -> tuple[float, float]:
         x, y = p if isinstance(p, tuple) else np.asarray(p, dtype=np.float64).reshape(2).tolist()
         return float(x), float(y)

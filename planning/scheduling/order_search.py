@@ -24,10 +24,7 @@ from planning.kernel import borrowing, callee, kernel
 from planning.scheduling.pair_conflicts import find_cluster, find_last_ahead, find_last_conflicts, move_freely
 from planning.scheduling.pair_prospects import OPEN, mark_prospects
 from planning.scheduling.pair_tables import PairTables
-from planning.scheduling.step_rules import Demand, add_mover, is_joined, stand
-
-__all__ = ["Demand", "FoundOrder", "is_joined", "search_order"]
-
+from planning.scheduling.step_rules import Demand, add_mover, stand
 
 SAME_TIME_S: Final = 1e-9
 """Times that differ by less than this count as equal."""

@@ -13,7 +13,6 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Bytes, Floats, Ints
-from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.scheduling.pair_clearance import mark_clearance
 from planning.scheduling.pair_sight import mark_sight
@@ -51,7 +50,7 @@ def make_tables(
     elements: Sequence[PathElements],
     separations_m: Floats,
     anywhere: Sequence[int],
-    environment: Environment | LinkModel | None,
+    links: LinkModel | None,
     tolerance_m: float,
 ) -> PairTables:
     """Tables of all pairs of members.
@@ -60,13 +59,12 @@ def make_tables(
         elements: the elements of each path.
         separations_m: (k, k) float: required distance of two members; 0 if they cannot collide.
         anywhere: members that may be anywhere on their paths at any time; each counts as one element.
-        environment: the link model, or the map alone; None if sight does not matter, and `SEES` is never set.
+        links: the link model; None if sight does not matter, and `SEES` is never set.
         tolerance_m: the overlap up to which two discs only touch.
 
     Complexity: O(k² n²) to fill the tables, and a few tests for each piece along the borders within them.
     """
     k = len(elements)
-    links = None if environment is None else LinkModel.of(environment)
     sizes = np.array([2 * path.pieces + 1 for path in elements], dtype=np.int64)
     bits = []
     starts = np.zeros((k, k), dtype=np.int64)

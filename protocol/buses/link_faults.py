@@ -15,7 +15,6 @@ from __future__ import annotations
 
 import mmap
 import threading
-import time
 from collections.abc import Sequence
 from pathlib import Path
 from random import Random
@@ -35,9 +34,6 @@ CUT: Final = 100
 
 TOKEN_S: Final = 1.0
 """Time from the cut of a link to the loss of the token: zenoh's lease."""
-
-LOOK_S: Final = 0.05
-"""Period at which :meth:`LinkFilter.watch` looks at the table."""
 
 
 class LinkTable:
@@ -195,15 +191,6 @@ class LinkFilter:
                 else:
                     self._shown.discard(peer)
                     self._forward(PeerVanished(peer))
-
-    def watch(self) -> None:
-        """Call :meth:`look` regularly from now on, in a daemon thread. This serves a program without its own loop."""
-        threading.Thread(target=self._watch, name="links", daemon=True).start()
-
-    def _watch(self) -> None:
-        while True:
-            time.sleep(LOOK_S)
-            self.look(time.monotonic())
 
     def _lost(self, speaker: str) -> int:
         return self._table.lost_percent(speaker, self._name)

@@ -39,7 +39,7 @@ import zenoh
 from protocol import keys
 from protocol.buses.bus import Deliver, PeerAppeared, PeerVanished, Received, Refused
 from protocol.buses.demand import Demand
-from protocol.buses.zenoh_settings import ANSWERS_MS, BusUnavailable, free_endpoints, open_session
+from protocol.buses.zenoh_settings import ANSWERS_MS, BusUnavailable, open_session
 from protocol.credentials.holders import REPLAYED
 from protocol.messages import (
     LASTING_KINDS,
@@ -52,7 +52,7 @@ from protocol.messages import (
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
 
-__all__ = ["BusUnavailable", "ZenohBus", "free_endpoints"]
+__all__ = ["BusUnavailable", "ZenohBus"]
 
 CLOSE_WITHIN_S: Final = 1.0
 """Longest wait in :meth:`ZenohBus.close`. zenoh itself waits up to 10 s for a stuck listener, but the token is

@@ -48,7 +48,7 @@ class Identity:
             shared_keys = SharedKeys(name, credential, clock())
         self._signer = Signer(credential, shared_keys)
         self._shared_keys = shared_keys
-        self._verifier = MessageVerifier(self._folder.authority(), voters, shared_keys)
+        self._verifier = MessageVerifier(self._folder.authority(), _roster_of(voters), shared_keys)
         self._verifier.revoked = self._folder.revoked()
         self._version = self._revoked_at()
         self._looked_s = time.monotonic()
@@ -124,3 +124,9 @@ class Identity:
             return (self._folder.path / REVOKED).stat().st_mtime_ns
         except OSError:
             return 0
+
+
+def _roster_of(voters: Roster | Collection[str]) -> Roster | None:
+    if isinstance(voters, Roster):
+        return voters
+    return Roster(tuple(dict.fromkeys(voters))) if voters else None

@@ -5,7 +5,7 @@ This module uses neither files nor clocks. A refused message is lost, but everyt
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from typing import Final
 
 import msgspec
@@ -61,7 +61,7 @@ class MessageVerifier:
 
     Args:
         authority: the certificate of the team's authority.
-        roster: the team's roster, or the names of its voters. An order counts if a majority has promised to follow the
+        roster: the team's roster. An order counts if a majority has promised to follow the
             order's sender. If this is None, no order counts.
         shared_keys: the receiver's shared keys, or None. With shared keys, a known sender's tag is checked instead of
             its signature.
@@ -70,13 +70,13 @@ class MessageVerifier:
     def __init__(
         self,
         authority: x509.Certificate,
-        roster: Roster | Collection[str] | None = None,
+        roster: Roster | None = None,
         shared_keys: SharedKeys | None = None,
     ) -> None:
         self.revoked: Mapping[str, int] = {}
         """Name → time of revocation, in nanoseconds since 1970. Certificates made until then are void."""
         self._authority = authority
-        self._roster = _roster_of(roster)
+        self._roster = roster
         self._shared_keys = shared_keys
         self._known: dict[bytes, Certified | None] = {}
         """Certificate → its content; None if it was issued by another authority."""
@@ -245,12 +245,6 @@ def promise_in(vote: bytes) -> Term | None:
         return _read_vote(vote).body.promise
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         return None
-
-
-def _roster_of(voters: Roster | Collection[str] | None) -> Roster | None:
-    if isinstance(voters, Roster):
-        return voters
-    return Roster(tuple(dict.fromkeys(voters))) if voters else None
 
 
 def _is_signed(known: Certified, key: str, payload: bytes, seal: Seal | SealedVote) -> bool:

@@ -23,7 +23,7 @@ from typing import Final
 from agents.core.records import Told, Track
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.storage.recordings import read_records
-from protocol.buses.zenoh_bus import free_endpoints
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.messages import AlarmReport
 from tests.figures.trees import environment_of
 from tests.places import ROOT

@@ -20,6 +20,7 @@ import numpy as np
 from launcher.simulate.studies.motion.tasks import MotionTask, TaskKind, draw_tasks
 from launcher.simulate.studies.redeployment.runs import RADIUS_M, load_ground
 from planning.certificate import certify
+from planning.links.link_model import LinkModel
 from planning.placements.placement_graph import PlacementGraph
 from planning.scheduling.no_schedule import NoSchedule
 from planning.scheduling.order_search import search_order
@@ -46,7 +47,7 @@ def compare(ground: PlacementGraph, paths: list[np.ndarray], radii: np.ndarray) 
     elements = [cut_path(path, LONGEST_PIECE_M) for path in paths]
     separations = np.where(np.minimum(radii[:, None], radii) > 0.0, radii[:, None] + radii, 0.0)
     environment = ground.environment
-    tables = make_tables(elements, separations, [], environment, environment.tolerance_m)
+    tables = make_tables(elements, separations, [], LinkModel(environment), environment.tolerance_m)
     last = np.array([path.pieces for path in elements], dtype=np.int64)
     demand = Demand((1 << len(paths)) - 1, np.zeros(len(paths), dtype=np.int64))
     seconds = (np.arange(max(1, last.max())) < last[:, None]).astype(np.float64)

@@ -12,7 +12,8 @@ from msgspec import structs
 from agents.peer.live_relay import LiveRelay
 from planning.radio.radio_model import RadioModel
 from protocol.buses.bus import PeerAppeared
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.credentials.identity import Identity
 from protocol.relaying.relaying_bus import HEARD_KINDS
 from tests.missions import make_mission

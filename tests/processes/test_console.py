@@ -24,7 +24,8 @@ from launcher.watch.console.frames import (
 from launcher.watch.console.live_team import LiveTeam, Operator, join_from_elsewhere
 from protocol.buses.bus import Received, Refused
 from protocol.buses.inbox import Inbox
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.credentials.key_folder import KeyFolder
 from protocol.keys import Address
 from protocol.messages import (

@@ -15,7 +15,8 @@ import pytest
 
 from protocol import keys
 from protocol.buses.bus import BusEvent, Received
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.messages import (
     AnyBody,
     Authority,

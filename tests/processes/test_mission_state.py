@@ -11,7 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.keys import Address
 from protocol.messages import Alarm, AlarmReport, AnyBody, ChainReport, Envelope, EstimateReport, encode, kind_of
 from tests.places import ROOT

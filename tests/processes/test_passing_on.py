@@ -13,8 +13,7 @@ from msgspec import structs
 
 from launcher.run.live.watching import OnePeerBus, watch_team
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received, Refused
-from protocol.buses.zenoh_bus import free_endpoints
-from protocol.buses.zenoh_settings import open_session
+from protocol.buses.zenoh_settings import free_endpoints, open_session
 from protocol.keys import Address
 from tests.processes.keyed_team import wait_for
 from tests.processes.manual_programs import SUBSCRIBING

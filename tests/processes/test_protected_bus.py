@@ -31,8 +31,8 @@ from launcher.run.hosts.places import spread
 from launcher.run.live.operator import send_goal, send_order
 from protocol.buses.bus import BusEvent, PeerAppeared, Received, Refused
 from protocol.buses.questions import QuestionBus
-from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
-from protocol.buses.zenoh_settings import open_session
+from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints, open_session
 from protocol.credentials.holders import LAUNCHER
 from protocol.credentials.identity import Identity
 from protocol.messages import Envelope, Goal, GoalReply, Instruction, OperatorOrder, OrderReply, decode, encode, kind_of

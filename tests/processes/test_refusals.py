@@ -13,7 +13,7 @@ from msgspec import structs
 
 from agents.mission import Mission
 from agents.peer.runtime import WOULD_JOIN_WRONGLY
-from protocol.buses.zenoh_bus import free_endpoints
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.election.promises import encode_promise
 from protocol.messages import Term
 from tests.agents.conftest import make_mission

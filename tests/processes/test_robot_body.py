@@ -16,8 +16,7 @@ from agents.driver import Battery, Pose, WheelLimits
 from agents.hardware.checked_driver import CheckedDriver
 from agents.hardware.zenoh_driver import ZenohDriver
 from agents.mission import brief
-from protocol.buses.zenoh_bus import free_endpoints
-from protocol.buses.zenoh_settings import open_session
+from protocol.buses.zenoh_settings import free_endpoints, open_session
 from protocol.messages import Advice
 from tests.missions import make_mission
 from tests.places import ROOT

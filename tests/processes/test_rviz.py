@@ -30,7 +30,8 @@ from agents.ros2.node import Ros2Node
 from launcher.run.live.awaited_run import await_run
 from launcher.run.live.rviz import MAP, MARKERS, read_stamps_ns, show_in_rviz
 from planning.environment import Environment
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.keys import Address
 from protocol.messages import Envelope, MapCorrections, State, encode
 from tests.missions import make_mission

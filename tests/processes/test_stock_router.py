@@ -15,7 +15,8 @@ import pytest
 import zenoh
 
 from protocol.buses.bus import Received
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.keys import Address
 from tests.places import ROOT
 from tests.processes.keyed_team import wait_for

@@ -18,7 +18,8 @@ import zenoh
 
 from protocol.buses import zenoh_bus
 from protocol.buses.bus import PeerAppeared, PeerVanished, Received
-from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import BusUnavailable, ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.carrying.channels import LONGEST_BYTES
 from protocol.messages import MAXIMUM_PAYLOAD_BYTES, Envelope, Heartbeat, decode, encode
 from tests.processes.listening_sessions import PATIENCE_S, TEAM, Ear, join

@@ -18,7 +18,7 @@ STORED = [json.loads(line) for line in (FOLDER / "observations.jsonl").read_byte
 
 @pytest.mark.parametrize("stored", STORED)
 def test_a_situation_has_its_stored_observations(stored):
-    site = Site.of(prepare(FOLDER / stored["scenario"], lambda _: None).casting.roadmap)
+    site = Site(prepare(FOLDER / stored["scenario"], lambda _: None).casting.roadmap)
     situation = Situation(
         announce(np.array([stored["person"]])),
         {name: tuple(position) for name, position in stored["robots"].items()},

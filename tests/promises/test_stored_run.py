@@ -194,6 +194,7 @@ def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run:
     done = CliRunner().invoke(app, ["review", str(run.path), "--json", "--report", str(tmp_path / "report.html")])
     assert done.exit_code == 0, done.output
     stored = _rounded(run.metrics_file.read_bytes()) | {"run": str(run.path), "recording": str(run.recording)}
+    stored.pop("quick", None)  # it was always false, and no page showed it
     if name in RESTED:
         driving, (limit, waiting, resting) = stored["driving"], RESTED[name]
         assert waiting + resting == pytest.approx(driving["waiting"][limit] + driving["resting"])

@@ -10,14 +10,13 @@ import numpy as np
 
 from agents.core.records import Connectivity
 from planning.arrays import Bools
-from planning.environment import Environment
 from planning.environment.connectivity import algebraic_connectivity, component_labels
 from planning.links.link_model import LinkModel
 from protocol.messages import Point
 
 
 def judge_network(
-    links: Environment | LinkModel,
+    links: LinkModel,
     base: str,
     agent: str,
     places: Mapping[str, Point],
@@ -28,7 +27,7 @@ def judge_network(
     """Judge the links between the members that are heard. A member that is not heard is connected to nobody.
 
     Args:
-        links: the link model, or a map in which every line of sight is a link.
+        links: the link model.
         base: name of the base station. It must be in ``places``.
         agent: name of the person. It may be missing from ``places``.
         places: member → position, metres, map frame.
@@ -39,7 +38,7 @@ def judge_network(
     Complexity: O(n² w + n³) for n members and routers, and w walls.
     """
     places = {**places, **routers}
-    seen = LinkModel.of(links).matrix(list(places.values()))
+    seen = links.matrix(list(places.values()))
     return describe_network(seen, base, agent, places, edges, complete, routers)
 
 

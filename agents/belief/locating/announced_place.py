@@ -12,7 +12,7 @@ from functools import lru_cache
 
 import shapely
 
-from agents.belief.locating.latest_ranges import Gap, Receding
+from agents.belief.locating.latest_ranges import Receding
 from agents.belief.locating.walked_region import WalkedRegion
 from agents.core.role import Effect, Event, Heard
 from protocol.messages import Intent, Point
@@ -76,7 +76,7 @@ class AnnouncedPlace:
         """Always false: no radio ranges a person who announces their path, so sight plays no role."""
         return False
 
-    def receding(self, position: Point, now_s: float) -> Receding | None:
+    def receding(self, position: Point, now_s: float) -> Receding | None:  # noqa: ARG002 - no more is known
         """The gap to a robot at ``position``, and how fast the person widens it, by the last announcement.
 
         None before the first announcement, or if the two positions coincide.
@@ -84,10 +84,10 @@ class AnnouncedPlace:
         if (known := self.latest) is None or (apart_m := math.dist(known[0], position)) == 0.0:
             return None
 
-        (x, y), time_s = known
+        x, y = known[0]
         u, v = self.velocity
         away_m_s = (u * (x - position[0]) + v * (y - position[1])) / apart_m
-        return Receding(Gap(apart_m - self._pose_error_m - self.error_m, now_s, time_s), away_m_s)
+        return Receding(apart_m - self._pose_error_m - self.error_m, away_m_s)
 
 
 @lru_cache(maxsize=16)

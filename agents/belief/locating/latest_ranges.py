@@ -44,25 +44,16 @@ class LatestRanges(NamedTuple):
         return tuple({one.peer: one.anchor for one in self.ranges}.values())
 
 
-class Gap(NamedTuple):
-    """A lower bound on the distance between the robot's body at one time and the person at another time."""
-
-    least_m: float
-    body_s: float
-    """The time of the robot's position in this gap, or an earlier time."""
-    agent_s: float
-    """The time of the person's position in this gap."""
-
-
 class Receding(NamedTuple):
     """The latest gap between a robot and the person, and how fast the person was widening it."""
 
-    gap: Gap
+    least_m: float
+    """A lower bound on the distance between the robot's body and the person."""
     away_m_s: float
     """The person's own speed away from the robot; below 0 if they came nearer. It is a measurement, not a bound."""
 
 
-def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds, space: Space = ONE_FLOOR) -> Receding:
+def read_receding(own: Sequence[TimedRange], radios: LearnedBounds, space: Space = ONE_FLOOR) -> Receding:
     """The gap to the person, and how fast the person moves away, from a robot's last three ranges.
 
     The robot is assumed to drive straight at the person.
@@ -73,7 +64,6 @@ def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds
 
     Args:
         own: the three ranges, oldest first.
-        age_s: how much older the newest range's anchor is than the time stamp of that range.
         radios: what is known of the radios' errors.
         space: of the anchors.
     """
@@ -89,7 +79,7 @@ def read_receding(own: Sequence[TimedRange], age_s: float, radios: LearnedBounds
         / max(newest.time_s - earlier.time_s, 1e-3)
         for earlier, before_m in zip(own[:-1], least_m, strict=False)
     )
-    return Receding(Gap(third_m, newest.time_s - age_s, newest.time_s), away_m_s)
+    return Receding(third_m, away_m_s)
 
 
 def read_latest(log: Iterable[TimedRange], radios: LearnedBounds, since_s: float) -> LatestRanges:

@@ -117,7 +117,7 @@ class Ranger:
                     self._real.append(check)
             case Ranged(anchor, range_m, bound_m):
                 self.note_slant(event.slant, now_s)
-                return self._share(anchor, range_m, bound_m, self._real, now_s, LATE_S)
+                return self._share(anchor, range_m, bound_m, self._real, now_s)
             case Woken(position, lost) if self._is_answered and self._asking.due(now_s):
                 reading = self._reading
                 self._reading = None
@@ -128,7 +128,7 @@ class Ranger:
                 if reading[0] is not None:
                     range_m, bound_m = self._level(reading[0], self._robot.range_bound_m, now_s)
                     bound_m += self._person.speed_m_s * reading[1]
-                    return self._share(position, range_m, bound_m, self._simulated, now_s, 0.0)
+                    return self._share(position, range_m, bound_m, self._simulated, now_s)
             case Heard(address, envelope) if isinstance(envelope.body, RangeReply):
                 if address.speaker == self._person.name and envelope.body.asker == self._name:
                     return self._take(envelope.body, now_s)
@@ -170,7 +170,7 @@ class Ranger:
 
         range_m, bound_m = self._level(reply.range_m, reply.bound_m, now_s)
         bound_m += self._person.speed_m_s * round_trip_s
-        return self._share(anchor, range_m, bound_m, self._simulated, now_s, round_trip_s)
+        return self._share(anchor, range_m, bound_m, self._simulated, now_s)
 
     def _level(self, range_m: float, bound_m: float, now_s: float) -> tuple[float, float]:
         """Project a range of the built-in radio onto the floor. Returns the horizontal range and its bound."""
@@ -181,10 +181,10 @@ class Ranger:
         return level.range_m, level.bound_m
 
     def _share(
-        self, anchor: Point, range_m: float, bound_m: float, checks: deque[Check], now_s: float, age_s: float
+        self, anchor: Point, range_m: float, bound_m: float, checks: deque[Check], now_s: float
     ) -> Iterable[Effect]:
         """Share a range, together with the checks that its radio has made since the previous range."""
         range_m, bound_m = self._ranging.corrected(self._name, range_m, bound_m, self._person.range_bias_m)
         self._estimate.checked(checks)
         checks.clear()
-        return self._estimate.measured(anchor, range_m, bound_m + self._robot.pose_error_m, now_s, age_s)
+        return self._estimate.measured(anchor, range_m, bound_m + self._robot.pose_error_m, now_s)

@@ -22,15 +22,7 @@ import numpy as np
 from msgspec import structs
 from numpy.typing import NDArray
 
-from agents.belief.locating.latest_ranges import (
-    LATEST_S,
-    Gap,
-    LatestRanges,
-    Receding,
-    read_latest,
-    read_least,
-    read_receding,
-)
+from agents.belief.locating.latest_ranges import LATEST_S, LatestRanges, Receding, read_latest, read_receding
 from agents.belief.locating.radio_findings import findings
 from agents.belief.locating.range_batches import RangeBatches
 from agents.belief.locating.range_message import (
@@ -187,7 +179,6 @@ class SharedEstimate:
         """Returns the names of the storeys that a set allows, given its outlines, the reported position and the
         time."""
         self._own: deque[TimedRange] = deque(maxlen=REPEATED)
-        self._ages_s: deque[float] = deque(maxlen=2)
         self.newest_s = -math.inf
         """Time of the newest range that this peer knows."""
         self._said_s = -math.inf
@@ -275,9 +266,7 @@ class SharedEstimate:
         """
         self._checks = (*self._checks, *checks)[-MOST_CHECKS:]
 
-    def measured(
-        self, anchor: Point, range_m: float, bound_m: float, now_s: float, age_s: float = 0.0
-    ) -> Iterable[Effect]:
+    def measured(self, anchor: Point, range_m: float, bound_m: float, now_s: float) -> Iterable[Effect]:
         """Share a range that this peer has measured, unless it is impossible on the map.
 
         Args:
@@ -285,7 +274,6 @@ class SharedEstimate:
             range_m: distance to where the person is now, metres.
             bound_m: greatest error of that distance, metres.
             now_s: this peer's mission time.
-            age_s: how long ago, at most, the peer was at ``anchor``.
         """
         if not self._vetting.is_measure(range_m, bound_m):  # a foreign or damaged answer
             self._refused += 1
@@ -297,7 +285,6 @@ class SharedEstimate:
         clear_m = math.inf if spare else self._find_clear_m(anchor, range_m, bound_m, now_s)
         own = self._ranges.record(self._said_s, anchor, range_m, bound_m, checks, spare=spare, clear_m=clear_m)
         self._own.append(own)
-        self._ages_s.append(age_s)
         self.newest_s = max(self.newest_s, self._said_s)
         self._batches.note(self._name, self._said_s, now_s)
 
@@ -378,27 +365,11 @@ class SharedEstimate:
         """The last range of this peer; None before the first."""
         return self._own[-1] if self._own else None
 
-    def gaps(self, now_s: float) -> tuple[Gap, ...]:
-        """A lower bound on the distance to the person from each of this peer's last two ranges.
-
-        One of the two ranges may be an outlier.
-
-        Empty if those ranges are old or missing, or if poses are exact.
-        """
-        last = [*self._own][-2:]
-        if len(last) < 2 or not self._sights[-1].pose_error_m or now_s - last[0].time_s > 1.5 * self._unseen_s:
-            return ()  # with exact poses, the set is as precise as the ranges
-        radios = self.radios
-        return tuple(
-            Gap(read_least(record, radios), record.time_s - age_s, record.time_s)
-            for record, age_s in zip(last, self._ages_s, strict=True)
-        )
-
     def receding(self, position: Point, now_s: float) -> Receding | None:  # noqa: ARG002 - ranges have their anchors
         """The gap and the person's speed away, by this peer's last three ranges; None unless all three are recent."""
         if len(self._own) < REPEATED or now_s - self._own[0].time_s > 2.5 * self._unseen_s:
             return None
-        return read_receding([*self._own], self._ages_s[-1], self.radios, self._sights[-1].environment.space)
+        return read_receding([*self._own], self.radios, self._sights[-1].environment.space)
 
     def seen_by(self, now_s: float) -> frozenset[str]:
         """The peers that have had a range within the last two ranging periods."""

@@ -70,4 +70,4 @@ class ToldRanger(Ranger):
         bound_m += self._person.speed_m_s * age_s + self._speed_m_s * unplaced_s
 
         self.note_slant(told.slant, now_s)
-        return self._share(anchor, told.range_m, bound_m, self._real, now_s, age_s)
+        return self._share(anchor, told.range_m, bound_m, self._real, now_s)

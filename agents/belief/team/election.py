@@ -19,11 +19,9 @@ from agents.core.role import Effect, Event, Heard, Publish, Record, Written
 from protocol import core
 from protocol.buses.bus import PeerAppeared, PeerVanished
 from protocol.core import Note, Persist, Say, Tick, TickAt
-from protocol.election import LEASE_S, Election, Leads, LeadsNoMore
-from protocol.election import ElectionEffect as ElectionEffect
+from protocol.election import LEASE_S, Election, ElectionEffect, Leads, LeadsNoMore
 from protocol.election.ballot import CAUTION
-from protocol.election.membership import Changed, Membership, Presence, Restarted
-from protocol.election.membership import MembershipEffect as MembershipEffect
+from protocol.election.membership import Changed, Membership, MembershipEffect, Presence, Restarted
 from protocol.election.obedience import Obeys, ObeysNobody
 from protocol.election.promises import StoredOrders, add_instructions, encode_promise
 from protocol.election.roster import Roster

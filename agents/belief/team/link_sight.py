@@ -21,7 +21,6 @@ from msgspec import structs
 
 from agents.belief.team.motion_message import InvalidMotion, end_stage, to_schedule
 from planning.certificate import certify
-from planning.environment import Environment
 from planning.links.link_model import LinkModel
 from planning.motion_plan import InvalidSchedule
 from planning.paths.polyline import length, walk
@@ -38,8 +37,8 @@ PIECE_M: Final = 0.5
 class Scene:
     """The map, the positions and the motion by which links are judged."""
 
-    environment: Environment | LinkModel
-    """The links that plans rely on, or the map that lines of sight are planned in."""
+    links: LinkModel
+    """The links that plans rely on."""
     motion: OrderedMotion | None
     """The motion that is under way or proposed; None if everybody stands."""
     places: Mapping[str, Point]
@@ -93,7 +92,7 @@ def _judge(scene: Scene, name: str, link: NewLink) -> LinkView:
     stage = _first_stage(scene, link.ends)
     if stage is None:
         what = "at their current positions" if scene.motion is None else "at their final positions"
-        too_far = ", or are too far apart" if LinkModel.of(scene.environment).is_limited else ""
+        too_far = ", or are too far apart" if scene.links.is_limited else ""
         return LinkView(
             peer=other, verdict="refuses", reason=f"{name} and {other} do not see each other {what}{too_far}"
         )
@@ -114,7 +113,7 @@ def _first_stage(scene: Scene, link: NamedEdge) -> int | None:
     for person in scene.crew.keys() & link:
         scene = replace(scene, agent=person, may_be=scene.crew[person])
     motion = scene.motion
-    links = LinkModel.of(scene.environment)
+    links = scene.links
     moving = {}
     if motion is not None:
         # A router stands still, so it counts as scheduled even if the motion does not schedule it.
@@ -185,7 +184,7 @@ def _first_stage_with_agent(scene: Scene, motion: OrderedMotion, relay: MemberWa
 
 
 def _sees_some(scene: Scene, place: Point) -> bool:
-    links = LinkModel.of(scene.environment)
+    links = scene.links
     if scene.may_be is None or (scene.may_be and _links_all(links)):
         return True
     return bool(scene.may_be) and bool(np.any(links.direct(np.array(place), np.array(scene.may_be))))

@@ -105,7 +105,7 @@ class Surroundings:
         """Return the scene for judging links, with base station, routers and robots at these positions (metres)."""
         crew = {name: self.may_be(now_s, name) for name in self._team.persons}
         return Scene(
-            environment=self._links(),
+            links=self._links(),
             motion=motion,
             places=places,
             agent=self._team.first_person.name,

@@ -42,8 +42,16 @@ from protocol.messages import (
     TreeNumber,
 )
 from protocol.tree.held_tree import HeldTree
-from protocol.tree.negotiation import Deposed, Elected, Negotiation, Propose, SayTopology, Settled, Withdraw
-from protocol.tree.negotiation import NegotiationEvent as NegotiationEvent
+from protocol.tree.negotiation import (
+    Deposed,
+    Elected,
+    Negotiation,
+    NegotiationEvent,
+    Propose,
+    SayTopology,
+    Settled,
+    Withdraw,
+)
 from protocol.tree.negotiation_states import Phase
 from protocol.tree.topologies import in_words
 

@@ -45,7 +45,6 @@ from agents.belief.tracking.track import PARTICLES, Gait, ParticleTrack, RadioBi
 from agents.belief.tracking.walked_path import extend_trails
 from agents.core.briefing import Tag
 from planning.arrays import Bools, Floats, Ints
-from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
@@ -82,7 +81,7 @@ class ParticleFilter:
     """Tracks a person on one map. Every result is a function of its arguments alone.
 
     Args:
-        links: the map as drawn, or the link model on that map. A peer that has a link to the person ranges them.
+        links: the link model. A peer that has a link to the person ranges them.
         goals: the person's shortest paths to positions that are spread evenly over the floor.
         speed_m_s: the person's top speed.
         period_s: time between two ranges of one peer.
@@ -91,13 +90,13 @@ class ParticleFilter:
 
     def __init__(
         self,
-        links: Environment | LinkModel,
+        links: LinkModel,
         goals: GeodesicTable,
         speed_m_s: float,
         period_s: float,
         tag: Tag | None = None,
     ) -> None:
-        self.ranging = RangingModel(LinkModel.of(links), period_s, tag)
+        self.ranging = RangingModel(links, period_s, tag)
         """The measurement model that turns ranges into evidence on this map."""
         floor = self.ranging.links.sight
         self._room = goals.geodesics.environment

@@ -22,7 +22,6 @@ from agents.belief.locating.target_set import TargetSet
 from agents.belief.tracking.constants import SEARCH
 from agents.belief.tracking.samples import sample
 from planning.arrays import Bools, Floats, Ints
-from planning.environment import Environment
 from planning.environment.places_in_view import sort_places
 from planning.links.link_model import LinkModel
 from planning.links.search_kernels import find_covered, find_least_times
@@ -53,13 +52,13 @@ class SearchMaps:
     """Creates and updates the search maps of one environment.
 
     Args:
-        environment: the map in which robots see the person, or the link model on that map.
+        links: the links by which robots see the person.
         table: lengths of the person's shortest paths to the n positions of a search map.
         speed_m_s: the person's top speed.
     """
 
-    def __init__(self, environment: Environment | LinkModel, table: GeodesicTable, speed_m_s: float) -> None:
-        self._links = LinkModel.of(environment).without_routers
+    def __init__(self, links: LinkModel, table: GeodesicTable, speed_m_s: float) -> None:
+        self._links = links.without_routers
         self._table = table
         self._speed_m_s = speed_m_s
         self._sorted = sort_places(table.places, self._links.sight.triangles)

@@ -158,7 +158,7 @@ class ReliefDesk:
         recalled = frozenset(name for name in homes if name in overdue or name in request.sent)
         homeward = {name: place for name, place in homes.items() if name not in recalled}
         sent = {**request.sent, **{name: place for name, place in homes.items() if name in recalled or not weighs}}
-        return replace(request, homeward=homeward, sent=sent, recalled=recalled, must_arrive=bool(overdue))
+        return replace(request, homeward=homeward, sent=sent, recalled=recalled)
 
     def object_to_sending(self, robot: str, now_s: float) -> str:
         """Why a robot's battery does not let an operator send it anywhere; empty if it does, or if it is unknown."""

@@ -114,7 +114,7 @@ class MoveModel:
         braking_s: longest time that a robot needs to stop.
         waits_m: distance from the person within which one of the largest robots has to wait for them.
         fleet: the kind of each robot; None: all are as these arguments say.
-        mouths: where no robot may park; None: those of the graph's own map and radius.
+        mouths: where no robot may park.
         narrows: where a robot bars a person's way; None: nowhere.
     """
 
@@ -128,13 +128,13 @@ class MoveModel:
         braking_s: float,
         waits_m: float,
         fleet: Fleet | None = None,
-        mouths: DoorMouths | None = None,
+        mouths: DoorMouths,
         narrows: Narrows | None = None,
     ) -> None:
         self.graph = graph
         self.base = base
         self.waits_m = waits_m
-        self.mouths = mouths or DoorMouths(graph.environment, graph.radius_m, 0.0)
+        self.mouths = mouths
         self.narrows = narrows or Narrows(NO_CAPSULES, 0.0, 0.0, 0.0)
         self.speed_m_s = speed_m_s
         self.apart_m = apart_m

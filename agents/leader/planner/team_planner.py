@@ -265,7 +265,7 @@ class TeamPlanner:
     @cached_property
     def site(self) -> Site:
         """The map and the team, as a policy gets them."""
-        return Site.of(self.roadmap)
+        return Site(self.roadmap)
 
     @cached_property
     def policy(self) -> Policy:
@@ -316,7 +316,7 @@ class TeamPlanner:
         """What :meth:`plan` would tell the policy."""
         return self._situate(self._look(self._make_plausible(request).request))[0]
 
-    def object_to(self, place: Point, robot: str | None = None) -> str:
+    def object_to(self, place: Point, robot: str | None) -> str:
         """Why ``robot`` cannot be sent to a position; empty if it can. Without ``robot``: why no robot can."""
         where = describe_place(place, self.roadmap.graph.free.rooms)
         if nearest_free(self.roadmap.graph, place) is None:

@@ -13,7 +13,6 @@ import rerun as rr
 
 from agents.core.records import Estimate
 from agents.mission import Mission
-from agents.reporting.recording.drawn_space import hatch as hatch
 from agents.reporting.recording.recorder_columns import scalar_columns
 from agents.reporting.recording.recorder_file import RecordingFile
 from agents.reporting.recording.recorder_layout import AGE, AREA

@@ -110,11 +110,6 @@ class RecordingFile:
         self._pauses_until = 0.0
         self._draw_period_s = DRAW_PERIOD_S if isinstance(file, Path) else FLUSH_PERIOD_S
 
-    @property
-    def panels(self) -> FlatSpace:
-        """The former name of :attr:`space`."""
-        return self.space
-
     def set_time(self, now_ns: int) -> None:
         """Set the mission time of the following entries."""
         self._now_ns = now_ns

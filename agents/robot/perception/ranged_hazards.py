@@ -344,9 +344,9 @@ class RangedHazards(HazardFinder):
 
         # The robot's own ranges may put the person farther away than the set does, and show how fast they leave.
         away_m_s: Floats | float = -math.inf
-        if receding is not None and receding.gap.least_m > 0.0:
-            least_m = np.maximum(least_m, level * receding.gap.least_m)
-            there = anchor + arms * (receding.gap.least_m / lengths_m)[:, None]
+        if receding is not None and receding.least_m > 0.0:
+            least_m = np.maximum(least_m, level * receding.least_m)
+            there = anchor + arms * (receding.least_m / lengths_m)[:, None]
             rates = [
                 (np.hypot(*(there - space.project(record.anchor, position)).T) - read_least(record, estimate.radios))
                 / max(last.time_s - record.time_s, 1e-3)

@@ -8,7 +8,6 @@ from typing import Final
 
 import numpy as np
 
-from agents.policies.request import Bids as Bids
 from agents.policies.whereabouts import Aim
 from protocol import messages
 from protocol.messages import Auction, Authority, ChainReason, Placement, Point, Warrant

@@ -28,7 +28,6 @@ from planning.paths.polyline import walk
 from protocol.messages import Point
 
 if TYPE_CHECKING:
-    from planning.environment import Environment
     from planning.paths.geodesic import GeodesicMap
 
 
@@ -36,7 +35,7 @@ class RangingPlaces:
     """Chooses ranging places.
 
     Args:
-        environment: the map as drawn, or the link model on it.
+        links: the link model.
         geodesics: shortest paths of the robots.
         apart_m: least distance between the positions of two robots.
         agent_speed_m_s: greatest speed of the person.
@@ -47,7 +46,7 @@ class RangingPlaces:
 
     def __init__(
         self,
-        environment: Environment | LinkModel,
+        links: LinkModel,
         geodesics: GeodesicMap,
         *,
         apart_m: float,
@@ -57,7 +56,7 @@ class RangingPlaces:
         routers: Sequence[Point] = (),
     ) -> None:
         self._constants = chosen = RANGING
-        self._links = LinkModel.of(environment)
+        self._links = links
         self._geodesics = geodesics
         self._apart_m = apart_m
         self._joined = joined

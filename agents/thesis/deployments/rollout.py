@@ -9,7 +9,6 @@ import numpy as np
 from agents.policies.whereabouts import Whereabouts
 from agents.thesis.deployments.constants import ROLLOUT
 from planning.arrays import Bools, Floats
-from planning.environment import Environment
 from planning.links.chain_holds import chain_holds
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
@@ -21,7 +20,7 @@ class Prospect:
     """Predicts how long a moving team keeps the base station connected to the person, for each possible path.
 
     Args:
-        environment: the map as drawn, or the link model on it.
+        links: the link model.
         agent: the person's whereabouts, with p paths.
         agent_speed_m_s: the person's speed on those paths.
         routers: (R, 2) float, metres: the positions of the routers.
@@ -30,7 +29,7 @@ class Prospect:
 
     def __init__(
         self,
-        environment: Environment | LinkModel,
+        links: LinkModel,
         agent: Whereabouts,
         agent_speed_m_s: float,
         routers: Floats,
@@ -38,7 +37,7 @@ class Prospect:
         routers_see: bool,
     ) -> None:
         self._constants = ROLLOUT
-        self._environment = environment
+        self._links = links
         self._routers = routers
         self._blind = 0 if routers_see else len(routers)
         step_s = self._constants.step_s
@@ -64,7 +63,7 @@ class Prospect:
     def _holds(self, team: Floats, agent: Floats) -> Bools:
         routers = np.broadcast_to(self._routers, (len(team), *self._routers.shape))
         everybody = np.concatenate((team, routers), axis=1) if len(self._routers) else team
-        return chain_holds(self._environment, everybody, agent, self._blind)
+        return chain_holds(self._links, everybody, agent, self._blind)
 
     def value(self, holds: Bools) -> Floats:
         """Return the discounted seconds for which the chain holds on each path, (p,). ``holds`` is (p, t)."""
@@ -85,7 +84,7 @@ class Rollout:
     """Compares different choices of relays, all from the same start state.
 
     Args:
-        environment: the map as drawn, or the link model on it.
+        links: the link model.
         geodesics: shortest paths of the robots.
         base: position of the base station.
         agent: the person's whereabouts.
@@ -99,7 +98,7 @@ class Rollout:
 
     def __init__(
         self,
-        environment: Environment | LinkModel,
+        links: LinkModel,
         geodesics: GeodesicMap,
         base: Point,
         agent: Whereabouts,
@@ -113,7 +112,7 @@ class Rollout:
     ) -> None:
         self._alone = alone
         self._constants = ROLLOUT
-        self._prospect = Prospect(environment, agent, agent_speed_m_s, routers, routers_see=routers_see)
+        self._prospect = Prospect(links, agent, agent_speed_m_s, routers, routers_see=routers_see)
         self._geodesics = geodesics
         self._base = base
         self._robots = robots

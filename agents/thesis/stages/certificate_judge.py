@@ -18,10 +18,8 @@ from agents.belief.team.motion_message import InvalidMotion, to_schedule
 from agents.core.briefing import Briefing, Team
 from agents.core.radio import Radio
 from agents.core.wording import describe_place
-from agents.mission import Mission, brief
 from agents.thesis.stages.team_progress import Precedences
 from planning.certificate import Precedence, certify
-from planning.environment import Environment
 from planning.motion_plan import InvalidSchedule
 from planning.world.world import World
 from protocol.messages import MemberWay, OrderedMotion
@@ -38,17 +36,15 @@ REMEMBERED = 64
 """Number of cached verdicts. All robots of a simulation ask about the same motions."""
 
 
-def certificate_judge(mission: Mission | Briefing, environment: Environment | World) -> Judge:
+def certificate_judge(briefing: Briefing, world: World) -> Judge:
     """The judge of a team's motions.
 
     Args:
-        mission: gives the roster, and the radius and speed of the robots.
-        environment: the map as drawn, or a revision of it.
+        briefing: gives the roster, and the radius and speed of the robots.
+        world: the map as drawn, or a revision of it.
     """
-    briefing = brief(mission)
     team = briefing.team
     radio = briefing.radio
-    world = _world_of(briefing.team, environment)
     sight = world.sight(radio.margin_m)
     slack_m = SCANNED_SLACK_M * (team.envelope.scanner and world.is_revised)
     if not all(one.scanner for one in team.robots.values()):
@@ -90,16 +86,15 @@ def certificate_judge(mission: Mission | Briefing, environment: Environment | Wo
     return judge
 
 
-def certified_precedences(mission: Mission | Briefing, environment: Environment | World) -> Precedences:
+def certified_precedences(briefing: Briefing, world: World) -> Precedences:
     """Return a function that says which members wait for which others in the team's certified motions.
 
     Args:
-        mission: gives the roster, and the accuracy of the robots.
-        environment: the map as drawn, or a revision of it.
+        briefing: gives the roster, and the accuracy of the robots.
+        world: the map as drawn, or a revision of it.
     """
-    briefing = brief(mission)
     radio = briefing.radio
-    sight = _world_of(briefing.team, environment).sight(radio.margin_m)
+    sight = world.sight(radio.margin_m)
 
     @lru_cache(REMEMBERED)
     def precedence(motion: OrderedMotion) -> Precedence:
@@ -113,10 +108,6 @@ def _door_radii_m(team: Team, world: World) -> dict[str, float]:
     """The least distance between each robot's path and the walls when it crawls; empty without door margins."""
     radii = (world.found and team.door_radii.scanned) or team.door_radii
     return {name: radii.least_m(one.clear_radius_m) for name, one in team.robots.items() if radii.sizes}
-
-
-def _world_of(team: Team, environment: Environment | World) -> World:
-    return environment if isinstance(environment, World) else World(environment, team.base_position)
 
 
 def _find_fault(team: Team, radio: Radio, way: MemberWay) -> str:

@@ -14,8 +14,8 @@ import numpy as np
 
 from agents.belief.team.motion_message import to_motion
 from agents.core.briefing import Team
+from agents.policies.onset import Onset
 from agents.thesis.stages.certificate_judge import Judge
-from agents.thesis.stages.movement_authority import Onset
 from planning.arrays import Floats
 from planning.motion.coming_clear import come_clear
 from planning.paths.geodesic import GeodesicMap

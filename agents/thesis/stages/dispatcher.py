@@ -23,9 +23,9 @@ import numpy as np
 from agents.core.records import Advance
 from agents.hardware.path_follower import ASTRAY_M
 from agents.leader.orders import has_heard
-from agents.leader.plan_timer import allow_for_s as allow_for_s  # programs import it from here
+from agents.policies.onset import Onset
 from agents.thesis.stages.lost_robots import LostRobots
-from agents.thesis.stages.movement_authority import HORIZON_S, MovementAuthority, Onset
+from agents.thesis.stages.movement_authority import HORIZON_S, MovementAuthority
 from agents.thesis.stages.stragglers import STILL_M_S, Stragglers
 from planning.arrays import Floats
 from protocol.messages import Authority, OrderedMotion, Point, State
@@ -109,8 +109,6 @@ class Dispatcher:
         """The robots that an operator has excused from all plans."""
         self._halted = False
         """Whether an operator has halted the whole team."""
-        self.cut_off: set[str] = set()
-        """The robots that are aside and are not tried again. A user's program may add robots."""
 
         self.reports: list[str] = []
         """Sentences that say why plans ended. The reader empties the list."""
@@ -155,11 +153,6 @@ class Dispatcher:
     def heading(self) -> Mapping[str, Point]:
         """The goals of the motion under way; empty if there is none, or if it ends before its goals."""
         return self._heading
-
-    @property
-    def places(self) -> dict[str, Point]:
-        """The positions of the base station and of the robots that are heard."""
-        return {self._base: self._position, **{robot: state.position for robot, state in self._states.items()}}
 
     @property
     def lost(self) -> dict[str, Floats]:
@@ -355,7 +348,7 @@ class Dispatcher:
         if state.position == before.position and math.dist(state.position, self.aside[robot]) > ASTRAY_M:
             self._stragglers.forget(robot)
             self._begin_afresh(f"{robot} has moved")
-        elif robot not in self._excused | self.cut_off and not self._stragglers.rests(robot, now_s):
+        elif robot not in self._excused and not self._stragglers.rests(robot, now_s):
             self._begin_afresh(f"{robot} gets another try")
         else:
             return

@@ -28,7 +28,6 @@ from agents.leader.orders import is_decision
 from agents.leader.planner.result import PlanResult
 from agents.leader.request_maker import RequestMaker
 from agents.leader.term import PACE_S, TermOfOffice
-from agents.mission import Mission, brief
 from agents.policies.request import PlanRequest
 from agents.thesis.stages.dispatcher import Dispatcher
 from agents.thesis.stages.earlier_plans import EarlierPlans
@@ -46,7 +45,7 @@ class LeaderTerm(TermOfOffice):
 
     def __init__(
         self,
-        mission: Mission | Briefing,
+        briefing: Briefing,
         term: Term,
         allegiance: Allegiance,
         tree: TeamTree,
@@ -60,7 +59,7 @@ class LeaderTerm(TermOfOffice):
         complete_by_s: float,
     ) -> None:
         super().__init__(
-            brief(mission),
+            briefing,
             term,
             allegiance,
             tree,

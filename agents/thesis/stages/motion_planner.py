@@ -37,13 +37,11 @@ from agents.belief.team.motion_level import joined_members
 from agents.belief.team.motion_message import put_off, to_motion
 from agents.core.briefing import Briefing
 from agents.leader.planner.result import Option, PlannedMotion
-from agents.mission import Mission, brief
-from agents.policies.fleet import Fleet, alike
+from agents.policies.onset import Onset
 from agents.policies.whereabouts import Whereabouts
 from agents.thesis.deployments.rollout import Haste, Prospect
 from agents.thesis.stages.clear_onset import clear_onset
 from agents.thesis.stages.constants import MOTION
-from agents.thesis.stages.movement_authority import Onset
 from planning.arrays import Floats
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
@@ -52,7 +50,7 @@ from planning.motion import plan_motion
 from planning.motion_plan import Schedule
 from planning.paths.polyline import distances, head, walk
 from planning.scheduling.short_stages import shorten
-from protocol.messages import MapRevision, MemberWay, OrderedMotion, Point
+from protocol.messages import MemberWay, OrderedMotion, Point
 
 if TYPE_CHECKING:
     from agents.thesis.stages.certificate_judge import Judge
@@ -79,35 +77,28 @@ class MotionPlanner:
     """Plans motions. Every result is a function of the method's arguments alone.
 
     Args:
-        mission: gives the roster, the radius and the speeds.
+        briefing: gives the roster, the radius and the speeds.
         environment: the map that lines of sight are planned in.
         placements: positions where robots can stop to let others pass, with shortest paths.
         judge: the certificate by which the robots will judge the motion.
-        map_revision: the revision of the map, which each motion names.
-        fleet: the kinds of the robots, kept for callers. Every robot is planned with the largest size and least speed.
     """
 
     def __init__(
         self,
-        mission: Mission | Briefing,
+        briefing: Briefing,
         environment: Environment,
         placements: PlacementGraph,
         judge: Judge,
-        map_revision: MapRevision = (0, 0),
-        fleet: Fleet | None = None,
     ) -> None:
-        briefing = brief(mission)
         self._team = briefing.team
         self._robot = briefing.team.envelope
         self._radio = briefing.radio
-        self.fleet = fleet or alike(self._team, placements)
         self._speed_m_s = self._team.least_robot_speed_m_s
         self._links = self._radio.planned_links(environment)
         self._lag_s = MOTION.lag * self._robot.braking_s
         self._stage_s = max(MOTION.stage_s, self._robot.braking_s)
         self._placements = placements
         self._judge = judge
-        self._map_revision = map_revision
         self.geodesics = placements.geodesics
         self.base = self._team.base
         self.agent = self._team.first_person.name
@@ -133,7 +124,6 @@ class MotionPlanner:
         links: LinkModel | None = None,
         searches: bool = False,
         hasty: bool = False,
-        must_arrive: bool = False,  # noqa: ARG002 - programs pass it
     ) -> PlannedMotion:
         """A motion to the goals of one of the options.
 
@@ -147,7 +137,6 @@ class MotionPlanner:
             searches: whether the robots look for the person. If so, and if radio passes walls, the robots need not see
                 each other.
             hasty: whether the goals are near, so that only an early arrival counts. Only one option is allowed then.
-            must_arrive: has no effect, since robots with batteries steer themselves.
 
         Returns:
             The best motion found; at worst every member stays at its start.
@@ -288,7 +277,7 @@ class MotionPlanner:
         stages = len(new.ways[0].stages)
         standing = (_standing_somewhere(name, way, self._robot.clear_radius_m, stages) for name, way in lost.items())
         planned = (way for way in new.ways if way.member not in lost)
-        new = structs.replace(new, ways=(*planned, *standing), map_revision=self._map_revision)
+        new = structs.replace(new, ways=(*planned, *standing))
         continued = onset.continued(new)
 
         joined = frozenset(found.connection)

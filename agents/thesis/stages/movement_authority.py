@@ -18,7 +18,7 @@ As with a railway's movement authority, robots stop at the end of the released s
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from itertools import islice, pairwise
 from typing import Final
 
@@ -27,8 +27,7 @@ from msgspec import structs
 from agents.belief.team.motion_message import end_stage, piece
 from agents.core.records import Advance
 from agents.hardware.path_follower import ASTRAY_M, distance_off
-from agents.policies.onset import Discontinuity as Discontinuity
-from agents.policies.onset import Onset as Onset
+from agents.policies.onset import Onset
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 HORIZON_S: Final = 0.3
@@ -66,8 +65,6 @@ class MovementAuthority:
         that revision."""
         self._finished = dict.fromkeys(self.robots, 0)
         self._accepted = dict.fromkeys(self.robots, -1)
-        self.stays: Mapping[str, Point] = {}
-        """Always empty, as :attr:`Onset.stays` is."""
         self._take(motion)
 
     def _take(self, motion: OrderedMotion) -> None:

@@ -35,7 +35,6 @@ from agents.core.role import Compute, Effect, Event, Heard, JobDone, Record, Wok
 from agents.core.wording import describe_place
 from agents.driver import patience_s
 from agents.hardware.path_follower import STANDING, Leg
-from agents.mission import Mission, brief
 from agents.thesis.stages.certificate_judge import Judge
 from agents.thesis.stages.forgotten_robots import object_to_forgotten
 from agents.thesis.stages.inertia import Inertia
@@ -45,7 +44,7 @@ from agents.thesis.stages.stage_follower import StageFollower
 from agents.thesis.stages.team_progress import Precedences
 from agents.thesis.stages.tolerance import BodyTolerance
 from agents.thesis.stages.way_back import WAY_BACK, WayBack
-from protocol.messages import DeploymentOrder, MapRevision, Mode, OrderedMotion, Point, State, Term
+from protocol.messages import DeploymentOrder, Mode, OrderedMotion, Point, State, Term
 
 CERTIFICATE: Final = "certificate"
 """Name of the job that judges a motion."""
@@ -79,7 +78,7 @@ class Robot:
     the same leader may continue that motion. A motion from another leader begins afresh.
 
     Args:
-        mission: gives the rates and speeds.
+        briefing: gives the rates and speeds.
         name: this robot's name.
         judge: finds the fault of a motion (:func:`agents.thesis.stages.certificate_judge.certificate_judge`).
         precedences: says which members wait for which others in a motion.
@@ -88,8 +87,6 @@ class Robot:
         others: the reports of the other robots.
         right_of_way: slows the robot down for the person.
         now_s: the present time.
-        scan_guard: has to be None, because robots with scanners steer themselves.
-        door_pace: has to be None too, because it is meant for robots with scanners.
         pass_on: returns the last reports of silent peers.
     """
 
@@ -97,7 +94,7 @@ class Robot:
 
     def __init__(
         self,
-        mission: Mission | Briefing,
+        briefing: Briefing,
         name: str,
         judge: Judge,
         precedences: Precedences,
@@ -106,13 +103,10 @@ class Robot:
         others: Others,
         right_of_way: RightOfWay,
         now_s: float,
-        scan_guard: None = None,  # noqa: ARG002 - programs pass it
-        door_pace: None = None,  # noqa: ARG002
         *,
         pass_on: PassOn = lambda _: UNSET,
     ) -> None:
         self._pass_on = pass_on
-        briefing = brief(mission)
         team = briefing.team
         rates = briefing.rates
         own = briefing.team.robots[name]
@@ -128,7 +122,6 @@ class Robot:
         self._allegiance = allegiance
         self._standing = orders
         self._others = others
-        self._map_revision: MapRevision = (0, 0)
         self._starts = {robot: team.starts[robot] for robot in team.robots if robot != name}
 
         tolerance = BodyTolerance.of(own)
@@ -186,10 +179,6 @@ class Robot:
             return self._wake_s
         until_s = self._allegiance.obeyed_until_s
         return until_s if until_s < self._wake_s else self._wake_s
-
-    def use_map(self, revision: MapRevision) -> None:
-        """Report this revision of the map from now on."""
-        self._map_revision = revision
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take note of the others' progress; decide and move when woken."""
@@ -267,7 +256,6 @@ class Robot:
             progress=self._follower.progress,
             refusing=self._refusing,
             behind=self._follower.behind(place) if self._report.tells_way(now_s) else None,
-            map_revision=self._map_revision,
             passed_on=self._pass_on(now_s),
         )
 
@@ -304,7 +292,6 @@ class Robot:
             obeying=obeying,
             progress=progress,
             lost=True,
-            map_revision=self._map_revision,
         )
 
         urgent = self._urgent_fields != "lost"

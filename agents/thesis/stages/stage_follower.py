@@ -124,9 +124,6 @@ class StageFollower:
         self._halted = True
         self._settling = self._place
 
-    def hand_back(self, position: Point) -> None:
-        """Do nothing. No leader takes released stages back, so the robot drives those stages when it can."""
-
     def locate(self, position: Point) -> Point:
         """Return the position that the robot claims: the point of the present path segment nearest to its pose.
 

@@ -72,7 +72,6 @@ from planning.environment import Environment
 from planning.map_files.grid_file import TURNED
 from planning.placements.placement_points import UnfitSpacing
 from planning.world.world import World
-from protocol.keys import AGENT
 from protocol.messages import Point
 
 MOST_ROBOTS_FOR_EXACT = 10
@@ -172,8 +171,8 @@ def _prepare(
     ground, starts = checked_starts(scenario, ground, truth)
     environment = ground.environment
 
-    replay = _checked_replays(scenario, truth or ground, announce)
-    mission = make_mission(scenario, starts, replay, drivers, policy)
+    replays = _checked_replays(scenario, truth or ground, announce)
+    mission = make_mission(scenario, starts, replays, drivers, policy)
     estimator = checked_estimator(file, scenario, environment)
     mission = with_heights(structs.replace(mission, sensors=sensors, estimator=estimator))
     check_sensor_options(file, scenario, mission)
@@ -331,7 +330,7 @@ def _check_cells(file: Path, mission: Mission, environment: Environment) -> None
 def make_mission(
     scenario: Scenario,
     starts: tuple[Point, ...],
-    replay: Replay | Mapping[str, Replay] | None,
+    replays: Mapping[str, Replay] | None,
     drivers: dict[str, DriverChoice],
     policy: PolicyChoice | None,
 ) -> Mission:
@@ -351,8 +350,7 @@ def make_mission(
         start = router.position or starts_of.get(carriers[name], scenario.base.position)  # robots may have no start yet
         roster.append(RosterEntry(name=name, role="router", start=start))
 
-    replays = replay if isinstance(replay, Mapping) else {} if replay is None else {AGENT: replay}
-    crew = {name: _traits_of(person, replays.get(name)) for name, person in scenario.persons.items()}
+    crew = {name: _traits_of(person, (replays or {}).get(name)) for name, person in scenario.persons.items()}
 
     mission = Mission(
         team=scenario.name,

@@ -275,8 +275,6 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Intervals in which voters acted as the leaders of partitions that had no elected leader, by time."""
     channel: ChannelFigures | None = None
     """The load on the radio channel. None unless real peers relayed, or a simulation had ``path-loss`` or a voice."""
-    quick: bool = False
-    """Always false. Programs read this key."""
     robot_agents: tuple[str, ...] = ()
     """The names of the tracked agents that are robots."""
     real_robot_agents: tuple[str, ...] = ()

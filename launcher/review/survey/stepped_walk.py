@@ -25,6 +25,7 @@ from agents.belief.tracking.track import Gait
 from agents.core.briefing import Person
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Steps
 
@@ -58,7 +59,7 @@ def follow_steps(
     from agents.belief.tracking.particle_filter import ParticleFilter
 
     room = floor.inflated(person.radius_m, containing=person.start)
-    follower = ParticleFilter(floor, spread(GeodesicMap(room)), person.speed_m_s, 1.0)
+    follower = ParticleFilter(LinkModel(floor), spread(GeodesicMap(room)), person.speed_m_s, 1.0)
     track = follower.begin_at(person.start, START_M, 0.0)
     rng = np.random.default_rng(0)
     assert track.gait is not None

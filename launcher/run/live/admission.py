@@ -15,7 +15,7 @@ from launcher.describe.scenario_file.keys import key_folder, with_keys
 from launcher.describe.scenario_file.preparation import Preparation
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.run.hosts.places import spread
-from protocol.buses.zenoh_bus import free_endpoints
+from protocol.buses.zenoh_settings import free_endpoints
 
 
 def check_network_table(file: Path, scenario: Scenario) -> None:

@@ -311,10 +311,6 @@ class TeamView:
         """Return the peer that has led within the last lease, if any."""
         return self._latest_term[1] if now_s - self._led_at_s < LEASE_S else None
 
-    def locate(self, person: str, now_s: float) -> PersonDisc | None:
-        """Return the disc in which a person must be now; None if the team has not found them, or has no such person."""
-        return self.place(person, now_s).disc
-
     def place(self, person: str, now_s: float) -> PersonPlace:
         """Return all that is known of a person's position now; an empty result if the team has no such person."""
         return self._persons[person].place(now_s) if person in self._persons else PersonPlace()

@@ -73,7 +73,7 @@ class FastWorld:
     def __init__(self, ready: Preparation) -> None:
         mission = ready.mission
         self.ready = ready
-        self.site = Site.of(ready.casting.roadmap)
+        self.site = Site(ready.casting.roadmap)
         self.robots = tuple(entry.name for entry in mission.robots)
         self.named_rows = {name: row for row, name in enumerate((mission.base_station.name, *self.robots))}
         self.named_rows[mission.tracked_agent.name] = -1

@@ -257,10 +257,6 @@ class SizeAnswer(Struct, frozen=True, kw_only=True):
     tour_cost_s: float | None = None
     """About how long one tour takes to simulate on this machine."""
     tours: tuple[TourResult, ...] = ()
-    quick: bool = False
-    beyond_quick: str = ""
-    check: None = None
-    """``quick``, ``beyond_quick`` and ``check`` are constant. They remain because programs read their keys."""
     base: Point | None = None
     """The position of the base station that the answer is about."""
     places: tuple[BasePlace, ...] = ()

@@ -176,7 +176,6 @@ def simulate(
     casting: Casting | None = None,
     conduct: Callable[[SimulatedTeam, float], float] | None = None,
     observe: Callable[[float, str, AnyRecord], None] | None = None,
-    quick: bool = False,  # noqa: ARG001 - programs pass it
 ) -> MissionTrace:
     """Run a mission in virtual time.
 
@@ -195,7 +194,6 @@ def simulate(
         conduct: runs the team until the given end, or stops earlier, and returns the time at which it stopped. With
             None, the mission runs to its end at once.
         observe: is called with the time, the peer and the content of every record.
-        quick: has no effect.
 
     Returns:
         The trace of all that the peers have recorded.

@@ -74,7 +74,7 @@ def test_a_relay_leaves_the_door_although_it_has_both_links_there(settings):
 
 
 def test_the_chain_for_a_policy_of_ones_own_leaves_the_door():
-    site = Site.of(team_of().roadmap)
+    site = Site(team_of().roadmap)
     situation = Situation(announce([(5.0, 5.0)]), {"robot1": IN_DOOR})
     chain = site.chain(situation, (5.0, 5.0))
     assert not bars(chain["robot1"])

@@ -14,7 +14,9 @@ from msgspec import structs
 
 import maps
 from agents.core.plug_ins import PolicyChoice, UnfitPlugIn
+from agents.mission import brief
 from agents.peer.composition import Casting
+from agents.peer.planners import roadmap_for
 from agents.policies import Posts, Site, Situation
 from agents.policies.checked_posts import UnfitPosts, ask_policy
 from agents.policies.convoy import Convoy
@@ -26,20 +28,25 @@ from launcher.describe.scenario_file.preparation import Preparation, prepare
 from launcher.review.judging.report import Metrics, measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
+from planning.world.world import World
 from protocol.messages import Plan, Point
+from tests.missions import make_mission
 from tests.places import ROOT
 
 BASE = (1.5, 11.0)
-APART_M = 0.5
 FAR = (3.0, 18.0)
 ROBOTS = {f"robot{number}": (2.0 + 0.6 * number, 10.5) for number in range(1, 6)}
 
 
 @cache
 def site() -> Site:
-    office = Environment.load(maps.path("office"))
-    planner = DeploymentPlanner(office, BASE, 0.2, "inflection")
-    return Site(office, BASE, planner, robot_speed_m_s=1.0, agent_speed_m_s=1.0, apart_m=APART_M)
+    return site_on(Environment.load(maps.path("office")), BASE)
+
+
+def site_on(floor: Environment, base: Point) -> Site:
+    planner = DeploymentPlanner(floor, base, 0.2, "inflection")
+    mission = make_mission(base, base, [base] * len(ROBOTS), robot_speed_m_s=1.0, agent_speed_m_s=1.0)
+    return Site(roadmap_for(brief(mission), World(floor, base), planner))
 
 
 class Dictated:
@@ -85,13 +92,6 @@ def test_the_thesis_plans_once_for_each_goal_and_changes_one_link() -> None:
     assert all(len(new - old) <= 1 for old, new in pairwise(trees))
 
 
-def test_our_own_policy_can_be_asked_for_what_it_would_do() -> None:
-    situation = Situation(announce([(15.5, 18.5)]), ROBOTS)
-    posts = site().foresight(situation)
-    assert posts.relays.keys() | posts.spares.keys() == ROBOTS.keys()
-    assert plan(Dictated(posts), (15.5, 18.5)).serves
-
-
 def test_whoever_is_not_named_stays_and_nobody_stands_in_another() -> None:
     before = plan(Dictated(Posts({}, {"robot5": FAR})), (4.5, 10.0))
     places = {placement.robot: placement.position for placement in before.placements}
@@ -115,8 +115,7 @@ def test_spares_with_one_goal_line_up_on_their_way_to_it_and_the_first_has_the_r
 def test_no_relay_of_a_chain_has_to_overtake_another(names: tuple[str, ...]) -> None:
     """The robots stand in a row in a winding corridor, so every assignment has the same sum of distances."""
     floor = Environment(shapely.LineString([(0, 0), (9, 0), (9, 6), (0, 6)]).buffer(0.5, 1).exterior.coords[:-1])
-    planner = DeploymentPlanner(floor, (0.0, 0.0), 0.2, "inflection")
-    own = Site(floor, (0.0, 0.0), planner, robot_speed_m_s=1.0, agent_speed_m_s=1.0, apart_m=APART_M)
+    own = site_on(floor, (0.0, 0.0))
     robots = dict(zip(names, [(1.0, 0.0), (2.0, 0.0), (3.0, 0.0)], strict=True))
     chain = own.chain(Situation(announce([(0.0, 6.0)]), dict(sorted(robots.items()))), (0.0, 6.0))
     assert list(chain) == list(names[1:])

@@ -13,6 +13,7 @@ from agents.policies.whereabouts import Whereabouts
 from agents.thesis.deployments.constants import RANGING
 from agents.thesis.deployments.ranging_places import RangingPlaces
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from protocol.messages import Point
 
@@ -21,8 +22,8 @@ BOUND_M = 0.2
 CHOSEN = RANGING
 APART_M = 0.5
 FREE = GeodesicMap(FIELD.inflated(0.2))
-RANGING_PLACES = RangingPlaces(FIELD, FREE, apart_m=APART_M, agent_speed_m_s=0.9, bound_m=BOUND_M)
-REACHABLE_WAYS = ReachableWays(FREE, 0.9, FIELD, (1.0, 6.0))
+RANGING_PLACES = RangingPlaces(LinkModel(FIELD), FREE, apart_m=APART_M, agent_speed_m_s=0.9, bound_m=BOUND_M)
+REACHABLE_WAYS = ReachableWays(FREE, 0.9, LinkModel(FIELD), (1.0, 6.0))
 
 
 def about(*centers: Point) -> Whereabouts:
@@ -64,7 +65,7 @@ def test_a_robot_stays_unless_it_would_learn_much_more() -> None:
     assert RANGING_PLACES.choose(about((12.0, 7.0)), chain, beside, beside, []) == beside
     behind = (12.0, 2.0)
     wall = Environment([(0, 0), (20, 0), (20, 12), (0, 12)], [[(10, 5), (14, 5), (14, 5.5), (10, 5.5)]])
-    hidden = RangingPlaces(wall, FREE, apart_m=APART_M, agent_speed_m_s=0.9, bound_m=BOUND_M)
+    hidden = RangingPlaces(LinkModel(wall), FREE, apart_m=APART_M, agent_speed_m_s=0.9, bound_m=BOUND_M)
     place = hidden.choose(about((12.0, 7.0)), chain, behind, behind, [])
     assert place is not None and np.all(wall.line_of_sight(np.array(place), np.array([(12.0, 7.0)])))
 
@@ -81,8 +82,8 @@ def test_a_robot_does_not_go_back_from_an_agent_that_walks_on() -> None:
 def test_nobody_is_sent_where_there_is_no_room() -> None:
     narrow = Environment([(0, 0), (12, 0), (12, 0.5), (0, 0.5)])
     free = GeodesicMap(narrow.inflated(0.2))
-    ranging_places = RangingPlaces(narrow, free, apart_m=3.0, agent_speed_m_s=0.9, bound_m=BOUND_M)
-    reachable_ways = ReachableWays(free, 0.9, FIELD, (1.0, 0.25))
+    ranging_places = RangingPlaces(LinkModel(narrow), free, apart_m=3.0, agent_speed_m_s=0.9, bound_m=BOUND_M)
+    reachable_ways = ReachableWays(free, 0.9, LinkModel(FIELD), (1.0, 0.25))
     target = TargetSet(0.0, (6.0, 0.25), ((6.0, 0.25),), (), 0.1, 0.0)
     agent = reachable_ways.whereabouts(target, (0.0, 0.0), 0.0)
     assert ranging_places.choose(agent, [(1.0, 0.25)], (4.0, 0.25), None, [(5.5, 0.25)]) is None
@@ -90,7 +91,7 @@ def test_nobody_is_sent_where_there_is_no_room() -> None:
 
 def test_robots_may_be_wider_than_the_agent() -> None:
     """It walks along a wall, where no robot can be."""
-    thin = ReachableWays(GeodesicMap(FIELD.inflated(0.05)), 0.9, FIELD, (0.0, 6.0))
+    thin = ReachableWays(GeodesicMap(FIELD.inflated(0.05)), 0.9, LinkModel(FIELD), (0.0, 6.0))
     target = TargetSet(0.0, (12.0, 0.06), ((12.0, 0.06), (12.3, 0.1)), (), 0.2, 0.0)
     for agent in (thin.whereabouts(target, (0.0, 0.0), 0.0), thin.whereabouts(None, (0.0, 0.0), 0.0)):
         place = RANGING_PLACES.choose(agent, [(0.0, 6.0)], (10.0, 3.0), None, [])

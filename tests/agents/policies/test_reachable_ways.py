@@ -12,6 +12,7 @@ from agents.belief.tracking.constants import SEARCH
 from agents.policies.constants import DEPLOYMENTS
 from agents.policies.reachable_ways import ReachableWays, thin
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length
 from protocol.messages import ChainReason, Point
@@ -31,7 +32,7 @@ def geodesics() -> GeodesicMap:
 
 @pytest.fixture(scope="module")
 def reachable_ways(geodesics: GeodesicMap) -> ReachableWays:
-    return ReachableWays(geodesics, SPEED_M_S, HALL, HOME)
+    return ReachableWays(geodesics, SPEED_M_S, LinkModel(HALL), HOME)
 
 
 def disc(center: Point, radius_m: float) -> TargetSet:

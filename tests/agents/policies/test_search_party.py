@@ -15,6 +15,7 @@ from agents.policies.reachable_ways import ReachableWays
 from agents.policies.search_party import SearchParty
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 from planning.placements.placement_graph import PlacementGraph
@@ -41,12 +42,12 @@ def graph() -> PlacementGraph:
 
 @pytest.fixture(scope="module")
 def ways() -> ReachableWays:
-    return ReachableWays(GeodesicMap(ROOMS.inflated(0.2)), SPEED_M_S, ROOMS, (1.0, 1.0))
+    return ReachableWays(GeodesicMap(ROOMS.inflated(0.2)), SPEED_M_S, LinkModel(ROOMS), (1.0, 1.0))
 
 
 @pytest.fixture(scope="module")
 def party(graph: PlacementGraph, ways: ReachableWays) -> SearchParty:
-    return SearchParty(ROOMS, graph, ways.hides, apart_m=APART_M, speed_m_s=SPEED_M_S)
+    return SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S)
 
 
 def worth(graph: PlacementGraph, hides: Floats, chances: Floats, starts: Floats, goals: Floats) -> float:
@@ -66,13 +67,13 @@ def test_what_two_see_together_is_near_the_most(
 ) -> None:
     """Against all pairs of a part of the places."""
     chance = np.random.default_rng(seed)
-    chances = chance.random(len(ways.hides)) * (ways.hides[:, 0] > chance.uniform(0.0, 18.0))
+    chances = chance.random(len(ways.table.places)) * (ways.table.places[:, 0] > chance.uniform(0.0, 18.0))
     starts = graph.positions[chance.choice(len(graph), 2, replace=False)]
     robots = {name: (float(x), float(y)) for name, (x, y) in zip("ab", starts, strict=True)}
     goals = party.places(chances, robots, {})
-    found = worth(graph, ways.hides, chances, starts, np.array([goals["a"], goals["b"]]))
+    found = worth(graph, ways.table.places, chances, starts, np.array([goals["a"], goals["b"]]))
     some = graph.positions[chance.choice(len(graph), 25, replace=False)]
-    most = max(worth(graph, ways.hides, chances, starts, np.array(pair)) for pair in permutations(some, 2))
+    most = max(worth(graph, ways.table.places, chances, starts, np.array(pair)) for pair in permutations(some, 2))
     assert found >= 0.8 * most > 0.0
 
 
@@ -92,44 +93,46 @@ def test_robots_keep_apart_from_each_other_and_from_obstacles(graph: PlacementGr
 def test_where_radio_ends_at_walls_robots_look_from_where_the_chain_or_each_other_hears_them(
     graph: PlacementGraph, ways: ReachableWays
 ) -> None:
-    joined = SearchParty(ROOMS, graph, ways.hides, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
+    joined = SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
     chain = [(1.0, 0.7), (9.0, 0.7)]
     robots = {"a": (8.0, 1.0), "b": (10.0, 1.0)}
     for seed in range(5):
-        chances = np.random.default_rng(seed).random(len(ways.hides))
+        chances = np.random.default_rng(seed).random(len(ways.table.places))
         goals = [*joined.places(chances, robots, {}, chain=chain).values()]
         sees = ROOMS.visibility_matrix([*chain, *goals])
         assert sees[:2, 2:].any(axis=0).all() or (sees[:2, 2:].any() and sees[2, 3])
-    behind = np.where((ways.hides[:, 0] > 18.5) & (ways.hides[:, 1] > 7.0), 1.0, 0.0)
+    behind = np.where((ways.table.places[:, 0] > 18.5) & (ways.table.places[:, 1] > 7.0), 1.0, 0.0)
     goals = [*joined.places(behind, robots, {}, chain=[(1.0, 7.0)]).values()]
-    assert ROOMS.line_of_sight(goals, ways.hides[behind.argmax()]).any(), "it is seen from nowhere in their sight"
+    assert ROOMS.line_of_sight(goals, ways.table.places[behind.argmax()]).any(), (
+        "it is seen from nowhere in their sight"
+    )
 
 
 @pytest.mark.parametrize("seed", range(8))
 def test_a_lookout_in_a_far_room_gets_the_relays_that_join_it_to_the_base_station(graph, ways, seed):
-    joined = SearchParty(ROOMS, graph, ways.hides, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
+    joined = SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
     base = (1.0, 7.0)
     chance = np.random.default_rng(seed)
     robots = {name: tuple(graph.positions[chance.integers(len(graph))].tolist()) for name in "abcd"}
-    chances = chance.random(len(ways.hides)) * (ways.hides[:, 0] > 12.2) * (ways.hides[:, 1] > 5.0)
+    chances = chance.random(len(ways.table.places)) * (ways.table.places[:, 0] > 12.2) * (ways.table.places[:, 1] > 5.0)
     goals = joined.places(chances, robots, {}, chain=[base])
 
     moved = [goal for name, goal in goals.items() if goal != robots[name]]
     links = networkx.from_numpy_array(ROOMS.visibility_matrix([base, *goals.values()]))
     joined_goals = [[base, *goals.values()][row] for row in networkx.node_connected_component(links, 0)]
     assert set(moved) <= set(joined_goals)
-    assert any(chances[ROOMS.line_of_sight(goal, ways.hides)].any() for goal in joined_goals)
+    assert any(chances[ROOMS.line_of_sight(goal, ways.table.places)].any() for goal in joined_goals)
 
 
 def test_too_few_robots_cannot_search_a_far_room_and_keep_their_links(graph, ways):
-    joined = SearchParty(ROOMS, graph, ways.hides, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
-    far = 1.0 * (ways.hides[:, 0] > 18.5) * (ways.hides[:, 1] > 5.0)
+    joined = SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
+    far = 1.0 * (ways.table.places[:, 0] > 18.5) * (ways.table.places[:, 1] > 5.0)
     assert [joined.measure_linked_share(far, robots, [(1.0, 7.0)]) for robots in (1, 3)] == [0.0, 1.0]
 
 
 def test_finds_whoever_stands_anywhere_within_two_walks(ways: ReachableWays, party: SearchParty) -> None:
-    found_s = search_for(ways, party, ways.hides[:: len(ways.hides) // 60])
-    farthest_s = max(ways._geodesics.length((1.0, 1.0), place) for place in ways.hides) / SPEED_M_S
+    found_s = search_for(ways, party, ways.table.places[:: len(ways.table.places) // 60])
+    farthest_s = max(ways._geodesics.length((1.0, 1.0), place) for place in ways.table.places) / SPEED_M_S
     assert max(found_s) < 2.0 * farthest_s
 
 
@@ -147,7 +150,7 @@ def search_for(ways: ReachableWays, party: SearchParty, agents: Floats) -> list[
                 found_s[number] = now_s
         known = ways.look(None, known, eyes, now_s)
         assert known is not None
-        goals = party.places(ways.chances(known, now_s), robots, goals)
+        goals = party.places(ways.search_maps.chances(known, now_s), robots, goals)
         for name, goal in goals.items():
             way = ways._geodesics.path(robots[name], goal)
             x, y = walk(way, np.array([min(0.5 * SPEED_M_S, length(way))]))[0].tolist()

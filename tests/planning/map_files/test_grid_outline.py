@@ -14,7 +14,8 @@ from numpy.typing import NDArray
 from planning.environment import Environment
 from planning.map_files import grid_outline
 from planning.map_files.corner_merging import merge_corners
-from planning.map_files.occupancy_grid import SPECK_AREA_M2, load_occupancy_grid
+from planning.map_files.grid_file import SPECK_AREA_M2
+from planning.map_files.occupancy_grid import load_occupancy_grid
 from tests.planning.map_files.grids import depths, enlarged, flood, largest, load_cells, noise, squares, write_grid
 
 

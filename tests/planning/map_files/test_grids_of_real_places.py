@@ -13,7 +13,7 @@ from PIL import Image
 
 from planning.arrays import Bools
 from planning.environment import Environment
-from planning.map_files.occupancy_grid import SPECK_AREA_M2
+from planning.map_files.grid_file import SPECK_AREA_M2
 from tests.places import SHARED
 
 

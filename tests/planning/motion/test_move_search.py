@@ -12,6 +12,7 @@ import shapely
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.connectivity import connected
+from planning.links.link_model import LinkModel
 from planning.motion.move_search import Crew, search_moves
 from planning.motion.team_roadmap import TeamRoadmap, extend_roadmap, find_mitres, make_roadmap, ring, watches
 from tests.planning.polygons import environment_of, free_points
@@ -74,7 +75,7 @@ class Oracle:
 def small_roadmap(seed: int, number: int) -> TeamRoadmap:
     room = environment_of(seed)
     free = room.inflated(RADIUS)
-    return make_roadmap(room, free, free_points(free, number, np.random.default_rng(seed)))
+    return make_roadmap(LinkModel(room), free, free_points(free, number, np.random.default_rng(seed)))
 
 
 @pytest.mark.parametrize("seed", range(6))
@@ -151,7 +152,7 @@ def test_an_extended_roadmap_is_connected_and_keeps_what_it_had(seed: int) -> No
     free = room.inflated(RADIUS)
     rng = np.random.default_rng(seed)
     places = np.concatenate([free_points(free, 30, rng), find_mitres(room, free, RADIUS)])
-    roadmap = make_roadmap(room, free, places)
+    roadmap = make_roadmap(LinkModel(room), free, places)
     more = free_points(free, 10, rng)
     extended = extend_roadmap(roadmap, free, more)
     n = len(places)

@@ -10,6 +10,7 @@ import shapely
 import maps
 from planning.environment import Environment
 from planning.links.chain_holds import chain_holds
+from planning.links.link_model import LinkModel
 from planning.paths.polyline import distance, head, length, tail, walk
 
 
@@ -36,7 +37,7 @@ def test_chain_holds_where_base_and_agent_are_in_one_component(name: str) -> Non
             ]
             for way in range(ways)
         ]
-        assert chain_holds(environment, team, agents.transpose(1, 0, 2)).tolist() == expected
+        assert chain_holds(LinkModel(environment), team, agents.transpose(1, 0, 2)).tolist() == expected
         assert len({holds for way in expected for holds in way}) == 2
 
 

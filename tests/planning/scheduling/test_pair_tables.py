@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.visible_interval import sees_throughout
+from planning.links.link_model import LinkModel
 from planning.scheduling.pair_tables import APART, SEES, make_tables
 from planning.scheduling.path_elements import PathElements, cut_path
 from tests.planning.environment import sight_by_walls
@@ -75,7 +76,7 @@ def test_elements_see_each_other_as_their_hulls_say(seed: int) -> None:
     environment = environment_of(seed)
     rng = np.random.default_rng(seed)
     paths = [cut_path(free_path(environment, points, rng), 0.6) for points in (3, 2, 1)]
-    tables = make_tables(paths, np.zeros((3, 3)), [], environment, environment.tolerance_m)
+    tables = make_tables(paths, np.zeros((3, 3)), [], LinkModel(environment), environment.tolerance_m)
     ends = [segments(path) for path in paths]
     for i in range(3):
         for j in range(i):
@@ -97,7 +98,7 @@ def test_no_sight_line_between_elements_that_see_each_other_is_blocked(seed: int
     paths = [cut_path(points, 1.0) for points in drawn if environment.line_of_sight(*points)][:3]
     if len(paths) < 2:
         return
-    tables = make_tables(paths, np.zeros((len(paths),) * 2), [], environment, environment.tolerance_m)
+    tables = make_tables(paths, np.zeros((len(paths),) * 2), [], LinkModel(environment), environment.tolerance_m)
     p = segments(paths[0])
     q = segments(paths[1])
     for e, f in np.argwhere(tables.table(0, 1) & SEES):
@@ -111,7 +112,7 @@ def test_who_may_be_anywhere_is_one_element_for_which_all_of_its_path_counts() -
     rng = np.random.default_rng(0)
     paths = [cut_path(free_path(environment, 3, rng), 0.5) for _ in range(3)]
     args = (paths, np.full((3, 3), 0.4))
-    sight = (environment, environment.tolerance_m)
+    sight = (LinkModel(environment), environment.tolerance_m)
     one = make_tables(*args, [1], *sight)
     all_nodes = make_tables(*args, [], *sight)
     assert one.sizes.tolist() == [2 * paths[0].pieces + 1, 1, 2 * paths[2].pieces + 1]

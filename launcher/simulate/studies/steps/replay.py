@@ -23,6 +23,7 @@ from estimation.steps.detector import StepDetector
 from estimation.steps.step import MotionReading, Strides
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from protocol.keys import Address
 from protocol.messages import Envelope, EstimateReport, Point, Steps, TrackReport
@@ -56,7 +57,9 @@ class WalkReplay:
     def __init__(self, floor: Environment, north_rad: float | None = None, tag: Tag | None = None) -> None:
         self.floor = floor
         self._north_rad = north_rad
-        self.follower = ParticleFilter(floor, spread(GeodesicMap(floor.inflated(RADIUS_M))), SPEED_M_S, PERIOD_S, tag)
+        self.follower = ParticleFilter(
+            LinkModel(floor), spread(GeodesicMap(floor.inflated(RADIUS_M))), SPEED_M_S, PERIOD_S, tag
+        )
 
     def play(
         self,

@@ -19,11 +19,12 @@ def test_the_gap_has_the_radios_bound_but_no_pose_error(needs_sight, least_m):
     mission = make_mission(0, needs_sight=needs_sight)
     sight = AgentSight(CORNER, CORNER.inflated(AGENT_RADIUS_M), 0.15, mission.ranging)
     estimate = make_estimate(mission, "base", 0, sight)
-    assert estimate.gaps(0.0) == ()
+    assert estimate.receding((9.0, 1.0), 0.0) is None
+
     for step, range_m in enumerate([2.0, 2.0, 2.0, 5.0]):
-        estimate.measured((9.0, 1.0), range_m, 0.1 + 0.15, 0.25 * step, 0.125)
-    assert estimate.gaps(0.8)[0] == pytest.approx((least_m, 0.375, 0.5))
-    assert estimate.gaps(1.5) == ()
+        estimate.measured((9.0, 1.0), range_m, 0.1 + 0.15, 0.25 * step)
+    assert estimate.receding((9.0, 1.0), 0.8).least_m == pytest.approx(least_m)  # the last range is an outlier
+    assert estimate.receding((9.0, 1.0), 1.6) is None
 
 
 @pytest.mark.long
@@ -50,7 +51,7 @@ def test_neither_an_outlier_nor_a_late_answer_lets_a_robot_drive_into_the_agent(
                 asked.append((now_s, (x, 10.0), agent_x - x + 0.1 + wrong_m * is_near))
                 wrong_m *= not is_near
             if asked and now_s >= asked[0][0] + round_trip_s - 1e-9:
-                estimate.measured(*asked.pop(0)[1:], 0.1 + round_trip_s + 0.15, now_s, round_trip_s)
+                estimate.measured(*asked.pop(0)[1:], 0.1 + round_trip_s + 0.15, now_s)
                 settle(estimate, now_s)
             if step > 20 and step % 2:
                 speed_m_s = rule.grant(Leg((1.4, 0.0), 9.0), (x, 10.0), now_s).velocity[0]

@@ -16,7 +16,7 @@ from agents.belief.locating.sighted_set import AgentSight, SightedSet
 from agents.belief.locating.sighting import Sighting
 from agents.belief.locating.target_set import MOST_CORNERS, describe
 from agents.belief.locating.walkable_ground import WalkableGround, widened
-from agents.reporting.recording.recorder_estimate import hatch
+from agents.reporting.recording.drawn_space import hatch
 from estimation.measurements.log_summaries import LogBase
 from planning.environment import Environment
 from planning.environment.tiles import tile_around

@@ -9,6 +9,7 @@ import pytest
 
 from agents.belief.team.link_sight import Scene, judge_links, places_on, stages_in_sight
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from protocol.messages import MemberWay, Milestone, NewLink, OrderedMotion, Point
 
 PILLARS = Environment(
@@ -83,7 +84,7 @@ def sampled_first_stage(motion: OrderedMotion, one: str, other: str) -> int | No
 @pytest.mark.parametrize("seed", range(SEEDS))
 def test_a_link_holds_from_the_stage_that_is_said_on_and_not_from_an_earlier_one(seed: int) -> None:
     motion = random_motion(seed, first_stage=seed % 3)
-    scene = Scene(PILLARS, motion, {}, "agent")
+    scene = Scene(LinkModel(PILLARS), motion, {}, "agent")
     links = [("robot1", "robot2"), ("base", "robot1"), ("robot2", "base")]
     found = stages_in_sight(scene, links)
     assert found == [sampled_first_stage(motion, *link) for link in links], f"seed {seed}"
@@ -102,7 +103,7 @@ def link(stage: int | None, ends: tuple[str, str] = ("robot1", "robot2")) -> New
 @pytest.mark.parametrize("seed", range(6))
 def test_an_end_confirms_what_is_so_and_refuses_what_is_not(seed: int) -> None:
     motion = random_motion(seed)
-    scene = Scene(PILLARS, motion, {}, "agent")
+    scene = Scene(LinkModel(PILLARS), motion, {}, "agent")
     (first,) = stages_in_sight(scene, [("robot1", "robot2")])
     for stage in range(STAGES + 1):
         (view,) = judge_links(scene, "robot1", [link(stage)])
@@ -116,16 +117,16 @@ def test_stages_that_all_have_finished_are_not_held_against_a_link() -> None:
     seed = next(
         seed
         for seed in range(SEEDS)
-        if stages_in_sight(Scene(PILLARS, random_motion(seed), {}, "agent"), [("robot1", "robot2")]) == [0]
+        if stages_in_sight(Scene(LinkModel(PILLARS), random_motion(seed), {}, "agent"), [("robot1", "robot2")]) == [0]
     )
     later = random_motion(seed, first_stage=4)
-    (view,) = judge_links(Scene(PILLARS, later, {}, "agent"), "robot2", [link(2)])
+    (view,) = judge_links(Scene(LinkModel(PILLARS), later, {}, "agent"), "robot2", [link(2)])
     assert view.verdict == "sees"
 
 
 def test_who_stands_is_judged_by_where_it_is() -> None:
     places = {"robot1": (1.0, 3.0), "robot2": (5.0, 3.0), "robot3": (1.0, 6.0)}
-    scene = Scene(PILLARS, None, places, "agent", ((0.5, 8.0),))
+    scene = Scene(LinkModel(PILLARS), None, places, "agent", ((0.5, 8.0),))
     links = [("robot1", "robot2"), ("robot1", "robot3"), ("robot3", "agent"), ("robot2", "robot9")]
     assert stages_in_sight(scene, links) == [None, 0, 0, None]
     refused, seen = judge_links(scene, "robot1", [link(None), link(None, ("robot3", "robot1"))])
@@ -143,11 +144,11 @@ def test_a_relay_is_linked_with_the_agent_if_it_sees_some_place_where_that_may_b
     open_ = ((1.0, 11.0),)
     both = ((5.0, 3.0), (1.0, 11.0))
     for may_be, stage in ((hidden, 5), (open_, 3), (both, 3), ((), None), (((7.5, 10.0),), None), (None, 3)):
-        assert stages_in_sight(Scene(PILLARS, motion, {}, "agent", may_be), [link_of_agent]) == [stage]
+        assert stages_in_sight(Scene(LinkModel(PILLARS), motion, {}, "agent", may_be), [link_of_agent]) == [stage]
 
 
 def test_an_agent_that_may_be_anywhere_is_refused_by_nobody_whose_own_place_is_known() -> None:
-    scene = Scene(PILLARS, None, {"robot1": (1.0, 3.0)}, "agent", None)
+    scene = Scene(LinkModel(PILLARS), None, {"robot1": (1.0, 3.0)}, "agent", None)
     assert stages_in_sight(scene, [("robot1", "agent"), ("robot2", "agent")]) == [0, None]
     (view,) = judge_links(scene, "robot1", [link(None, ("robot1", "agent"))])
     assert (view.peer, view.verdict) == ("agent", "sees")

@@ -17,6 +17,7 @@ from agents.core.role import Heard, Woken
 from agents.reporting.estimate_report import report_track
 from estimation.steps.step import Step, Strides
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import walk
 from protocol.keys import Address
@@ -41,7 +42,7 @@ FLOOR = corridor_with_rooms()
 
 @cache
 def filter_on(floor):
-    return ParticleFilter(floor, spread(GeodesicMap(floor.inflated(0.2))), 1.5, 0.5)
+    return ParticleFilter(LinkModel(floor), spread(GeodesicMap(floor.inflated(0.2))), 1.5, 0.5)
 
 
 def person_at(start, north_rad=None):

@@ -11,6 +11,7 @@ from agents.belief.tracking.search_map import SearchMaps
 from agents.policies.reachable_ways import ReachableWays
 from planning.arrays import Floats
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
@@ -32,7 +33,7 @@ GEODESICS = GeodesicMap(ROOMS.inflated(0.2))
 @pytest.fixture(scope="module")
 def search() -> SearchMaps:
     grid = np.stack(np.meshgrid(np.arange(0.5, 20, PITCH_M), np.arange(0.5, 12, PITCH_M)), axis=-1).reshape(-1, 2)
-    return SearchMaps(ROOMS, GeodesicTable(GEODESICS, grid[GEODESICS.environment.contains(grid)]), SPEED_M_S)
+    return SearchMaps(LinkModel(ROOMS), GeodesicTable(GEODESICS, grid[GEODESICS.environment.contains(grid)]), SPEED_M_S)
 
 
 def test_an_empty_room_that_is_guarded_stays_empty(search: SearchMaps) -> None:
@@ -100,7 +101,7 @@ def errors_of_a_search(search: SearchMaps, seed: int) -> Floats:
 
 
 def test_the_team_looks_where_nobody_sees_once_the_agent_is_silent() -> None:
-    ways = ReachableWays(GEODESICS, SPEED_M_S, ROOMS, (10.0, 2.0))
+    ways = ReachableWays(GEODESICS, SPEED_M_S, LinkModel(ROOMS), (10.0, 2.0))
     eyes = np.array([(10.0, 2.0), (15.0, 3.0)])
     samples = tuple((x, y) for x in (8.5, 9.5, 10.5) for y in (3.0, 6.0, 9.0))
     target = TargetSet(2.0, samples[4], samples, (), 20.0, 0.0)
@@ -114,7 +115,7 @@ def test_the_team_looks_where_nobody_sees_once_the_agent_is_silent() -> None:
 
 
 def test_whoever_has_never_answered_is_looked_for_after_a_moment() -> None:
-    ways = ReachableWays(GEODESICS, SPEED_M_S, ROOMS, (10.0, 2.0))
+    ways = ReachableWays(GEODESICS, SPEED_M_S, LinkModel(ROOMS), (10.0, 2.0))
     eyes = np.array([(10.0, 2.0)])
     known = ways.look(None, None, eyes, 0.0)
     assert ways.whereabouts(None, (0.0, 0.0), 0.0, known, 0.0).center == (10.0, 2.0)
@@ -125,7 +126,7 @@ def test_whoever_has_never_answered_is_looked_for_after_a_moment() -> None:
 
 
 def test_nothing_is_empty_because_somebody_without_a_radio_hears_nothing() -> None:
-    ways = ReachableWays(GEODESICS, SPEED_M_S, ROOMS, (10.0, 2.0))
+    ways = ReachableWays(GEODESICS, SPEED_M_S, LinkModel(ROOMS), (10.0, 2.0))
     nobody = np.empty((0, 2))
     known = ways.look(None, None, nobody, 0.0)
     for now_s in (1.0, 2.0):
@@ -136,7 +137,7 @@ def test_nothing_is_empty_because_somebody_without_a_radio_hears_nothing() -> No
 
 def test_who_ranges_the_agent_and_who_does_not_says_where_it_is() -> None:
     """The set lies on both sides of a thin wall. A robot in the corridor ranges the agent, one above hears nothing."""
-    ways = ReachableWays(GEODESICS, SPEED_M_S, ROOMS, (10.0, 2.0))
+    ways = ReachableWays(GEODESICS, SPEED_M_S, LinkModel(ROOMS), (10.0, 2.0))
     samples = ((4.0, 4.6), (5.0, 4.6), (6.0, 4.6), (5.0, 5.6), (5.0, 6.2))
     target = TargetSet(2.0, samples[3], samples, (), 2.0, 2.0)
     below = np.array([(10.0, 2.0)])

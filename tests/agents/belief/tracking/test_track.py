@@ -16,6 +16,7 @@ from agents.belief.tracking.particle_filter import ParticleFilter
 from agents.belief.tracking.track import ParticleTrack
 from agents.policies.reachable_ways import spread
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import walk
 
@@ -29,7 +30,7 @@ def follow(seconds, seed, outliers=0.0, floor=CORNER, way=WAY, anchors=ANCHORS):
     chance = np.random.default_rng(seed)
     course = None
     anywhere = describe(floor.polygon)
-    follower = ParticleFilter(floor, spread(GeodesicMap(floor.inflated(0.2))), 1.0, 0.25)
+    follower = ParticleFilter(LinkModel(floor), spread(GeodesicMap(floor.inflated(0.2))), 1.0, 0.25)
     ranges = []
     for now_s in np.arange(0.5, seconds + 0.1, 0.5):
         for time_s in (now_s - 0.35, now_s - 0.1):
@@ -60,7 +61,7 @@ def test_who_falls_silent_at_a_corner_has_gone_round_it():
 
 
 def test_a_worn_tag_that_answers_nobody_is_not_beside_the_radios():
-    follower = ParticleFilter(CORNER, spread(GeodesicMap(CORNER.inflated(0.2))), 1.0, 0.25, "helmet")
+    follower = ParticleFilter(LinkModel(CORNER), spread(GeodesicMap(CORNER.inflated(0.2))), 1.0, 0.25, "helmet")
     course = ParticleTrack(0.0, np.full((400, 2), (12.0, 1.5)), np.zeros((400, 2)))
     anywhere = describe(CORNER.polygon)
     for now_s in np.arange(0.5, 15.0, 0.5):
@@ -70,7 +71,7 @@ def test_a_worn_tag_that_answers_nobody_is_not_beside_the_radios():
 
 def test_a_far_tag_that_keeps_answering_is_in_sight():
     """The range is exact for half of the particles, and too long by the usual bias of a wall for the others."""
-    follower = ParticleFilter(CORNER, spread(GeodesicMap(CORNER.inflated(0.2))), 0.01, 0.5, "helmet")
+    follower = ParticleFilter(LinkModel(CORNER), spread(GeodesicMap(CORNER.inflated(0.2))), 0.01, 0.5, "helmet")
     places = np.repeat([(29.0, 1.5), (27.5, 8.5)], 200, axis=0)
     course = ParticleTrack(0.0, places, np.zeros((400, 2)))
     anywhere = describe(CORNER.polygon)
@@ -83,7 +84,7 @@ def test_a_far_tag_that_keeps_answering_is_in_sight():
 @pytest.mark.parametrize("was_lost", [True, False])
 def test_one_radio_that_finds_a_lost_tag_again_reopens_the_choice_of_room(was_lost):
     """The particles are 2 m from the radio behind a wall. So exact a range is likelier from the room in sight."""
-    follower = ParticleFilter(DOOR, spread(GeodesicMap(DOOR.inflated(0.2))), 1.0, 0.5, "helmet")
+    follower = ParticleFilter(LinkModel(DOOR), spread(GeodesicMap(DOOR.inflated(0.2))), 1.0, 0.5, "helmet")
     course = ParticleTrack(0.0, np.full((400, 2), (7.0, 1.6)), np.zeros((400, 2)), was_lost=was_lost)
     near = describe(DOOR.polygon & shapely.Point(7.0, 3.6).buffer(2.3))
     for now_s in np.arange(0.5, 12.0, 0.5):
@@ -94,7 +95,7 @@ def test_one_radio_that_finds_a_lost_tag_again_reopens_the_choice_of_room(was_lo
 
 @pytest.mark.parametrize(("speed_m_s", "stays_lost"), [(0.0, True), (1.0, False)])
 def test_one_radio_that_drives_on_settles_where_a_lost_tag_is(speed_m_s, stays_lost):
-    follower = ParticleFilter(DOOR, spread(GeodesicMap(DOOR.inflated(0.2))), 1.0, 0.5, "helmet")
+    follower = ParticleFilter(LinkModel(DOOR), spread(GeodesicMap(DOOR.inflated(0.2))), 1.0, 0.5, "helmet")
     course = ParticleTrack(0.0, np.full((400, 2), (9.0, 1.0)), np.zeros((400, 2)), was_lost=True)
     anywhere = describe(DOOR.polygon)
     for now_s in np.arange(0.5, 6.0, 0.5):

@@ -20,7 +20,6 @@ class Request:
     previous: None = None
     homeward: dict = field(default_factory=dict)
     recalled: frozenset = frozenset()
-    must_arrive: bool = False
 
 
 def make_desk(*, is_overdue, ledger=None, weighs=True):

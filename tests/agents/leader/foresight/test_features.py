@@ -15,7 +15,7 @@ from agents.leader.foresight.standby_terms import InDoor
 from agents.mission import Scripted, brief
 from agents.peer.composition import Casting
 from agents.policies.loading import DEFAULT, policy_of
-from agents.thesis.stages.movement_authority import Onset
+from agents.policies.onset import Onset
 from launcher.describe.scenario_file.fault_timetable import Partition, Timetable
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import SimulatedTeam, simulate

@@ -11,7 +11,7 @@ from msgspec import structs
 from agents.core.wording import describe_plan
 from agents.leader.foresight.choice import ChosenMove
 from agents.peer.composition import Casting
-from agents.thesis.stages.movement_authority import Onset
+from agents.policies.onset import Onset
 from launcher.describe.scenario_file.fault_timetable import Kill, Slow, Stuck, Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario

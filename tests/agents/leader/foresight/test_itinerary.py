@@ -11,8 +11,8 @@ from msgspec import structs
 from agents.leader.foresight.constants import ITINERARY
 from agents.leader.foresight.crew_layer import CrewMemory
 from agents.peer.composition import Casting
+from agents.policies.onset import Onset
 from agents.policies.request import PlanMemory
-from agents.thesis.stages.movement_authority import Onset
 from planning.paths.polyline import tail, walk
 from tests.missions import make_mission
 from tests.plan_requests import make_request

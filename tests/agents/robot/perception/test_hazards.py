@@ -50,7 +50,7 @@ def test_a_person_who_walks_at_a_robot_is_no_nearer_than_its_hazards(tmp_path, b
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), last_m + 1.3 * 0.25 * (2 - k), bound_m) for k in range(3)]
     ring = shapely.Point(0, 0).buffer(last_m + bound_m) - shapely.Point(0, 0).buffer(last_m - bound_m)
     radios = LearnedBounds(bound_m)
-    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, radios))
     estimate.where = lambda _: (SimpleNamespace(shape=ring, is_near=lambda *_: True), 0.5)
     (hazard,) = hazards_of(hazard_finder(mission, estimate), OPEN, (0.0, 0.0), mission, 0.5)
     assert np.hypot(*hazard.places.T).min() <= last_m
@@ -65,7 +65,7 @@ def test_a_worn_tag_that_reads_as_long_as_it_can_is_no_nearer_than_the_hazards(t
     room = OPEN
     radios = AgentSight(room, room, ranging=mission.ranging).stated
     own = [TimedRange("robot1.0", k, 0.25 * k, (0.0, 0.0), 0.8 + too_long_m, 0.35) for k in range(3)]
-    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, radios))
     estimate.where = lambda _: (SimpleNamespace(shape=shapely.Point(0, 0).buffer(4.0), is_near=lambda *_: True), 0.5)
     (hazard,) = hazards_of(hazard_finder(mission, estimate), room, (0.0, 0.0), mission, 0.5)
     assert np.hypot(*hazard.places.T) == pytest.approx(0.8)
@@ -222,7 +222,7 @@ def test_a_robot_crawls_past_a_corner_behind_which_it_ranges_a_tag_whatever_rang
     ranging = structs.replace(told.ranging, tag="body")
     radios = AgentSight(room, room, ranging=ranging).stated
     own = [TimedRange("robot1.0", k, 0.25 * k, (2.9 + 0.2 * k, 0.42), one, 0.35) for k, one in enumerate(ranges_m)]
-    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, 0.0, radios))
+    estimate = estimate_with(own_ranges=own, radios=radios, receding=lambda *_: read_receding(own, radios))
     behind = shapely.Polygon([(4.0, 1.02), (4.5, 4.0), (4.0, 4.0)])
     estimate.newest_s, estimate.where = 0.5, lambda _: (WalkedRegion(lambda: behind), 0.5)
     track = ParticleTrack(0.5, np.tile((4.2, 4.0), (400, 1)), np.tile((0.0, 1.3), (400, 1)))

@@ -24,6 +24,7 @@ from planning.cells.decomposition import decompose
 from planning.cells.mutual_visibility import TooManyCells, mutual_visibility
 from planning.environment import Environment
 from planning.links.chain_holds import chain_holds
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import walk
 from planning.placements.placement import reachable_positions
@@ -197,7 +198,7 @@ def test_a_decomposition_too_fine_to_plan_on_is_refused(office: Environment, mon
 
 @pytest.fixture(scope="module")
 def reachable_ways(office: Environment) -> ReachableWays:
-    return ReachableWays(GeodesicMap(office.inflated(RADIUS_M, containing=BASE)), 0.9, office, BASE)
+    return ReachableWays(GeodesicMap(office.inflated(RADIUS_M, containing=BASE)), 0.9, LinkModel(office), BASE)
 
 
 @pytest.fixture(scope="module")
@@ -292,7 +293,9 @@ def test_the_chain_mostly_holds_while_the_agent_walks(
                 way_there = geodesics.path(robots[placement.robot], placement.position)
                 robots[placement.robot] = _point(walk(way_there, np.array([step_s]))[0])
             agent = _point(walk(way, np.array([(step + 1) * step_s]))[0])
-            held.append(chain_holds(office, np.array([[BASE, *robots.values()]]), np.array([[agent]])).item())
+            held.append(
+                chain_holds(LinkModel(office), np.array([[BASE, *robots.values()]]), np.array([[agent]])).item()
+            )
     assert np.mean(held) > 0.95
 
 

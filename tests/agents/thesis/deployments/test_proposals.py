@@ -19,6 +19,7 @@ from agents.thesis.deployments.deployment_planner import DeploymentPlanner, Plac
 from agents.thesis.deployments.proposals import Proposer, path_between
 from planning.environment import Environment
 from planning.links.chain_holds import chain_holds
+from planning.links.link_model import LinkModel
 from planning.paths.polyline import length, walk
 from planning.trees.chain import cheapest_chain
 from planning.trees.redeployment import Search, redeploy
@@ -185,7 +186,7 @@ def test_every_search_keeps_a_team_joined_to_its_agent(kind: PlacementKind, sear
         plan = planner.plan(announce([agent]), robots, plan)
         assert plan.serves
         stops = [BASE, *(place for _, place in _relays(plan)), agent]
-        assert chain_holds(_office(), np.array([stops[:-1]]), np.array([stops[-1:]]))
+        assert chain_holds(LinkModel(_office()), np.array([stops[:-1]]), np.array([stops[-1:]]))
         assert len({name for name, _ in _relays(plan)}) == len(_relays(plan))
         assert plan.total_cost_m is not None and plan.lower_bound_m is not None
         assert 0.0 <= plan.lower_bound_m <= plan.total_cost_m * (1.0 + 1e-9) < math.inf

@@ -14,6 +14,7 @@ from agents.thesis.deployments.constants import SPARES
 from agents.thesis.deployments.ranging_places import RangingPlaces
 from agents.thesis.deployments.spares import Waiting
 from planning.environment import Environment
+from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
 from protocol.messages import Point
@@ -31,7 +32,9 @@ def make_waiting(
     west, south, east, north = environment.bounds
     refuges = np.array([(x, y) for x in np.arange(west + 0.5, east) for y in np.arange(south + 0.5, north)])
     refuges = refuges[geodesics.environment.contains(refuges)]
-    ranging_places = RangingPlaces(environment, geodesics, apart_m=0.5, agent_speed_m_s=1.0, bound_m=0.2, joined=joined)
+    ranging_places = RangingPlaces(
+        LinkModel(environment), geodesics, apart_m=0.5, agent_speed_m_s=1.0, bound_m=0.2, joined=joined
+    )
     return Waiting(geodesics, ranging_places, RADIUS_M, refuges, most_relays=most_relays, speed_ratio=speed_ratio)
 
 

@@ -8,7 +8,6 @@ from agents.core.composite_role import Mind
 from agents.core.records import Track
 from agents.core.role import Heard, JobDone
 from agents.mission import Mission, brief
-from agents.thesis.stages.certificate_judge import certified_precedences
 from agents.thesis.stages.right_of_way import RightOfWay
 from agents.thesis.stages.robot import CERTIFICATE, Robot
 from planning.environment import Environment
@@ -29,6 +28,7 @@ from protocol.messages import (
 from tests.agents.life import Life
 from tests.agents.sworn import sworn
 from tests.agents.thesis.stages.floors import floor_of
+from tests.agents.thesis.stages.judges import precedences_of
 from tests.missions import hazard_finder, steered_body
 
 BAD = (9.0, 9.0)
@@ -130,6 +130,6 @@ def make_robot(mission: Mission, agent: Point = (-45.0, -45.0)) -> Mind:
     place.handle(intend(agent), 0.0)
     reports = LatestReports(allegiance, mission.tracked_agent.name)
     right_of_way = RightOfWay(steered_body(mission), brief(mission).rates, FLOOR, hazard_finder(mission, place))
-    precedences = certified_precedences(mission, HALL)
-    robot = Robot(mission, "robot1", judge, precedences, allegiance, orders, reports, right_of_way, 0.0)
+    precedences = precedences_of(mission, HALL)
+    robot = Robot(brief(mission), "robot1", judge, precedences, allegiance, orders, reports, right_of_way, 0.0)
     return Mind([orders, reports, place, robot])

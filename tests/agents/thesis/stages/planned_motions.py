@@ -5,16 +5,16 @@ from __future__ import annotations
 from msgspec import structs
 
 from agents.belief.team.motion_message import to_schedule
-from agents.mission import Mission, RosterEntry
-from agents.thesis.stages.certificate_judge import certificate_judge
+from agents.mission import Mission, RosterEntry, brief
+from agents.policies.onset import Onset
 from agents.thesis.stages.motion_planner import MotionPlanner
-from agents.thesis.stages.movement_authority import Onset
 from planning.certificate import certify
 from planning.environment import Environment
 from planning.placements.compiled_map import CompiledMap
 from planning.radio.radio_model import RadioModel
 from protocol.messages import OrderedMotion, Point
 from tests.agents.conftest import make_mission
+from tests.agents.thesis.stages.judges import judge_of
 
 HALL = Environment([(0, 0), (20, 0), (20, 4), (12, 4), (12, 12), (8, 12), (8, 4), (0, 4)], name="hall")
 """A corridor of 20 m, 4 m wide, with a room of its own width up in the middle."""
@@ -39,7 +39,7 @@ def make_planner(
         ),
     )
     graph = CompiledMap(environment, "inflection", 0.2, containing=base).point_placements(None)
-    return MotionPlanner(mission, environment, graph, certificate_judge(mission, environment)), mission
+    return MotionPlanner(brief(mission), environment, graph, judge_of(mission, environment)), mission
 
 
 def stand(base: Point, **robots: Point) -> Onset:

@@ -10,15 +10,16 @@ from msgspec import structs
 
 from agents.belief.team.motion_message import to_schedule
 from agents.mission import Mission
-from agents.thesis.stages.certificate_judge import Judge, certificate_judge
+from agents.thesis.stages.certificate_judge import Judge
 from planning.environment import Environment
 from planning.motion_plan import Schedule
 from protocol.messages import MemberWay, OrderedMotion, Point
+from tests.agents.thesis.stages.judges import judge_of
 
 
 @pytest.fixture
 def judge(mission: Mission, corner: Environment) -> Judge:
-    return certificate_judge(mission, corner)
+    return judge_of(mission, corner)
 
 
 def way(member: str, *waypoints: Point, stages: tuple[int, ...] = (0, 0, 0), **different: Any) -> MemberWay:
@@ -74,7 +75,7 @@ def test_what_contradicts_the_mission_or_breaks_a_rule_is_refused_in_words(
 
 
 def test_only_the_connection_that_is_asked_for_is_judged(mission: Mission) -> None:
-    judge = certificate_judge(mission, PILLAR)
+    judge = judge_of(mission, PILLAR)
     behind = way("robot2", (9.0, 9.0))  # of the pillar, seen from the base station
     joined = motion(BASE, way("robot1", (8.5, 1.0)), behind)
     parted = motion(BASE, way("robot1", (1.0, 2.0)), behind)
@@ -99,7 +100,7 @@ def test_the_same_is_judged_once(mission: Mission, corner: Environment, monkeypa
         return to_schedule(motion)
 
     monkeypatch.setattr("agents.thesis.stages.certificate_judge.to_schedule", count)
-    judge = certificate_judge(mission, corner)
+    judge = judge_of(mission, corner)
     for _ in range(3):
         assert judge(motion(BASE, FIRST, SECOND)) == ""
         assert judge(motion(BASE, SECOND, FIRST)) == ""
@@ -108,8 +109,8 @@ def test_the_same_is_judged_once(mission: Mission, corner: Environment, monkeypa
 
 def test_inexact_bodies_need_more_room_and_certain_sight(mission: Mission) -> None:
     inexact = structs.replace(mission, pose_error_m=0.2, tracking_error_m=0.1)
-    exact = certificate_judge(mission, PILLAR)
-    careful = certificate_judge(inexact, PILLAR)
+    exact = judge_of(mission, PILLAR)
+    careful = judge_of(inexact, PILLAR)
 
     def asked(x_m: float, radius_m: float) -> OrderedMotion:
         """A robot that passes the pillar on its left."""
@@ -131,7 +132,7 @@ def test_only_a_robot_with_a_door_margin_may_come_nearer_to_a_wall(mission, corn
         mission, scanner=True, pose_error_m=0.1, tracking_error_m=0.1, door_margin_m=door_margin_m
     )
     near = way("robot1", (2.0, 2.0), (gap_m, 2.0), stages=(0, 1, 1), radius_m=0.4)
-    fault = certificate_judge(mission, corner)(motion(BASE, near, connection="none"))
+    fault = judge_of(mission, corner)(motion(BASE, near, connection="none"))
     assert (fault == "") if holds else ("to a wall" in fault)
 
 
@@ -139,4 +140,4 @@ def test_a_door_margin_lets_no_robot_come_nearer_to_another(mission, corner):
     mission = structs.replace(mission, scanner=True, pose_error_m=0.1, tracking_error_m=0.1, door_margin_m=0.1)
     one = way("robot1", (2.0, 2.0), (2.0, 3.25), stages=(0, 1, 1), radius_m=0.4)
     other = way("robot2", (2.0, 4.0), radius_m=0.4)
-    assert "robot1 and robot2" in certificate_judge(mission, corner)(motion(BASE, one, other, connection="none"))
+    assert "robot1 and robot2" in judge_of(mission, corner)(motion(BASE, one, other, connection="none"))

@@ -11,7 +11,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agents.belief.team.motion_message import check, end_stage, piece, to_schedule
-from agents.thesis.stages.movement_authority import Discontinuity, MovementAuthority, Onset
+from agents.policies.onset import Discontinuity, Onset
+from agents.thesis.stages.movement_authority import MovementAuthority
 from protocol.messages import MemberWay, OrderedMotion, Point, Progress
 
 ROBOTS = ("a", "b", "c")

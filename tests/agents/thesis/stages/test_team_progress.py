@@ -12,13 +12,13 @@ import pytest
 
 from agents.belief.team.motion_message import end_stage, to_motion
 from agents.mission import Mission
-from agents.thesis.stages.certificate_judge import certificate_judge, certified_precedences
 from agents.thesis.stages.stage_follower import StageFollower
 from agents.thesis.stages.way_back import straight_back
 from planning import Environment, PlacementGraph, plan_motion
 from planning.scheduling.continuation import assemble
 from planning.scheduling.short_stages import shorten
 from protocol.messages import OrderedMotion
+from tests.agents.thesis.stages.judges import judge_of, precedences_of
 from tests.missions import make_mission
 
 RADIUS_M = 0.2
@@ -63,7 +63,7 @@ def plan(chance: Random, connection: str) -> OrderedMotion | None:
     )
     schedule = shorten(motion.schedule, 0.4)
     ordered = to_motion(schedule, plan=0, revision=0, first_stage=0, released=99999, connection=connection)
-    return None if certificate_judge(mission, environment)(ordered) else ordered
+    return None if judge_of(mission, environment)(ordered) else ordered
 
 
 @pytest.mark.long
@@ -76,7 +76,7 @@ def test_who_runs_ahead_meets_nobody_and_parts_no_network(connection: str) -> No
         motion = plan(chance, connection)
         if motion is None:
             continue
-        precedences = certified_precedences(mission, environment)
+        precedences = precedences_of(mission, environment)
         followers = {name: StageFollower(name, 1.0, precedences=precedences) for name in ROBOTS}
         places = {way.member: way.waypoints[0] for way in motion.ways}
         for follower in followers.values():
@@ -117,7 +117,8 @@ def test_a_way_back_reckons_with_robots_that_are_far_behind_or_ahead(other_x, st
     pieces = [[[(x + steps_m[name] * m, y) for m in (n, n + 1)] for n in range(7)] for name, (x, y) in starts.items()]
     schedule = assemble([*starts], pieces, RADIUS_M, 1.0)
     motion = to_motion(schedule, plan=0, revision=0, first_stage=0, released=6, connection="none")
-    judge = certificate_judge(make_mission(starts["base"], (8.0, 8.0), [*starts.values()][1:]), hall)
+    mission = make_mission(starts["base"], (8.0, 8.0), [*starts.values()][1:])
+    judge = judge_of(mission, hall)
     finished = {"base": 0, "robot1": stage, "robot2": other_stage}
     x = 0.4 * stage
     assert not judge(motion)

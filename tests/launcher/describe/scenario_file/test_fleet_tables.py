@@ -4,11 +4,11 @@ import pytest
 from msgspec import structs
 
 from agents.mission import brief
-from agents.thesis.stages.certificate_judge import certificate_judge
 from launcher.describe.scenario_file.fleet_reach import describe_reach
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 from protocol.messages import MemberWay, OrderedMotion
+from tests.agents.thesis.stages.judges import judge_of
 from tests.planning.motion.floors import FLOOR
 
 TEAM = """map = "floor.json"
@@ -72,7 +72,7 @@ def test_the_judge_holds_each_robot_to_its_own_size_and_speed(mixed, robot, radi
         base, member=robot, radius_m=radius_m, speed_m_s=speed_m_s, waypoints=((3.0, 3.0), (4.0, 3.0)), stages=(0, 1)
     )
     motion = OrderedMotion(plan=0, revision=0, first_stage=0, released=-1, ways=(base, way), connection="none")
-    verdict = certificate_judge(mixed.mission, FLOOR)(motion)
+    verdict = judge_of(mixed.mission, FLOOR)(motion)
     assert fault in verdict and bool(verdict) == bool(fault)
 
 

@@ -235,11 +235,11 @@ def test_stored_missions_are_resumed_or_one_sentence_says_why_not(tmp_path: Path
         return reasons, [one.quick for one in OutcomeFile(file).read().values()]
 
     file = tmp_path / "missions.jsonl"
-    assert resume("--quick") == resume() == ([], [False])
+    assert resume() == resume() == ([], [False])
     earlier = json.loads(file.read_text()) | {"state": "of another version"}
     file.write_text(json.dumps(earlier | {"quick": True}) + "\n")
-    assert resume("--quick") == (["Sightline no longer makes quick tours, whose figures differ"], [True, False])
-    assert resume("--quick") == ([], [True, False])
+    assert resume() == (["Sightline no longer makes quick tours, whose figures differ"], [True, False])
+    assert resume() == ([], [True, False])
     del earlier["quick"]
     file.write_text(json.dumps(earlier) + "\n")
     assert resume() == (["Sightline or the scenario has changed since"], [False, False])

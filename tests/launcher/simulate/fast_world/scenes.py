@@ -80,7 +80,6 @@ class Needy:
                 "request": lambda: situation.request.targets,
                 "plan_request": lambda: situation.plan_request,
                 "ways": lambda: situation.whereabouts.ways,
-                "foresight": lambda: self.site.foresight(situation),
                 "luck": lambda: situation.notes.get("missing").luck,
             }[self.needs]()
         return Posts({})

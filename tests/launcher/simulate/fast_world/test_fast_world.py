@@ -81,7 +81,7 @@ def test_the_person_walks_through_robots_and_announces_their_route(tmp_path):
 
 @pytest.mark.parametrize(
     ("needs", "text"),
-    [("request", "request"), ("plan_request", "request"), ("ways", "forecast ways"), ("foresight", "forecast ways")],
+    [("request", "request"), ("plan_request", "request"), ("ways", "forecast ways")],
 )
 def test_a_policy_that_needs_the_whole_simulation_is_refused(tmp_path, needs, text):
     with pytest.raises(ScenarioFault, match=f"{text}, which the fast world lacks; use the whole simulation"):

@@ -174,15 +174,6 @@ def test_a_relay_dies_in_a_tour_and_a_spare_closes_the_gap() -> None:
     assert result.death.gap_s <= (1.0 - result.contact) * result.counted_s + 0.2
 
 
-def test_the_options_and_keys_of_quick_tours_stay_and_mean_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
-    make_up_tours(monkeypatch, lambda *_: 0.8)
-    answer = json.loads(sightline("size", "<i>.toml", "--full", "--checks", "2", "--teams", "3x2", "--json").stdout)
-    assert (answer["quick"], answer["beyond_quick"], answer["check"]) == (False, "", None)
-    assert [(team["tours"], team["contact"]) for team in answer["teams"]] == [(2, 0.8)]
-    assert answer["command"].endswith(".toml' --teams 3x2")
-    assert "rests on 2 simulated tours" in " ".join(answer["remarks"])
-
-
 def test_a_tour_that_outlasts_the_time_is_ended_and_does_not_count(monkeypatch: pytest.MonkeyPatch) -> None:
     def run(*arguments: Any, **_: float) -> None:
         arguments[-1](0.01)

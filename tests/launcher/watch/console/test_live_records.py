@@ -12,7 +12,7 @@ from agents.core.records import AnyRecord, Connectivity, Decision, LogLine, Orde
 from agents.reporting.recording.recorder import RerunRecorder
 from agents.reporting.recording.recorder_file import Served
 from launcher.watch.console.live_records import LiveRecords
-from protocol.buses.zenoh_bus import free_endpoints
+from protocol.buses.zenoh_settings import free_endpoints
 from tests.launcher.watch.console.conftest import Overheard
 
 

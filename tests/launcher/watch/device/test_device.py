@@ -28,7 +28,8 @@ from launcher.run.hosts.services.scripts import HOTSPOT
 from launcher.watch.console.door import Door
 from launcher.watch.device.beside import serve_device
 from launcher.watch.device.phone_door import PhoneDoor, read_certificate
-from protocol.buses.zenoh_bus import ZenohBus, free_endpoints
+from protocol.buses.zenoh_bus import ZenohBus
+from protocol.buses.zenoh_settings import free_endpoints
 from protocol.credentials.holders import KeyFault
 from protocol.keys import Address
 from protocol.messages import Advice, Envelope, encode
