@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import TYPE_CHECKING
 
 from protocol.keys import AGENT
@@ -23,6 +23,11 @@ def counted(number: int, noun: str) -> str:
     """A count with its noun, such as ``1 robot`` or ``2 robots``."""
     plural = "s" if number != 1 else ""
     return f"{number} {noun}{plural}"
+
+
+def capitalised(text: str, names: Collection[str]) -> str:
+    """Return a text with a capital letter. A text that begins with one of the names keeps its spelling."""
+    return text if text.partition(" ")[0] in names else text[:1].upper() + text[1:]
 
 
 def text_of_size(sides_m: tuple[float, float]) -> str:

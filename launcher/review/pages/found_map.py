@@ -1,7 +1,8 @@
-"""Shows as SVG and in words where a team has found its plan to be wrong, or what it has explored without a plan."""
+"""Shows where a team has found its plan to be wrong, or what it has explored without a plan."""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -53,6 +54,7 @@ class FoundMap:
         revisions = [corrections for at_s, corrections in trace.corrections if at_s <= time_s]
         self._revisions = sum(corrections.revision > (0, 0) for corrections in revisions)
         self._shown = shown = ShownFloor(plan, revisions[-1].areas if revisions else ())
+        self.is_planless = not has_plan(plan)
         self._marks = {
             "unexplored": shown.unexplored,
             "gained": shown.gained,
@@ -84,29 +86,18 @@ class FoundMap:
         east, north = corners.max(axis=0) + ahead_m
         return west, south, east, north
 
-    def draw(self, sheet: MapSheet) -> str:
-        """Return the SVG of the floor, its walls, and the marks on it."""
-        unexplored, *marks = (
-            f'<path class="{kind}" d="{sheet.outline(shape)}"/>'
-            + (f'<path class="{kind} hatch" d="{sheet.hatch(shape, HATCH[kind])}"/>' if kind in HATCH else "")
-            for kind, shape in self._marks.items()
-        )
-        floor = f'<path class="floor" d="{sheet.outline(self._shown.corrected.ground)}"/>'
-        walls = f'<path class="wall" d="{sheet.outline(self._shown.walls)}"/>'
-        kind = "found" if has_plan(self._shown.plan) else "found planless"
-        return f'<g class="{kind}" fill-rule="evenodd">{unexplored}{floor}{walls}{"".join(marks)}</g>'
+    def trace_layers(self, sheet: MapSheet) -> Iterator[tuple[str, str]]:
+        """Yield the CSS classes and the SVG path of the floor, its walls and each mark, the lowest layer first."""
+        ground = {"floor": self._shown.corrected.ground, "wall": self._shown.walls}
+        for kind, shape in ({"unexplored": self._shown.unexplored} | ground | self._marks).items():
+            yield kind, sheet.outline(shape)
+            if kind in HATCH:
+                yield f"{kind} hatch", sheet.hatch(shape, HATCH[kind])
 
-    def key(self) -> str:
-        """Return the legend, with a sample and a name for each kind of mark that the map has."""
-        entries = "".join(
-            f'<span><svg class="found" viewBox="0 0 26 16" aria-hidden="true">'
-            f'<path class="{kind}" d="M1 1h24v14h-24z"/>'
-            + (f'<path class="{kind} hatch" d="M1 9l8-8M3 15l14-14M11 15l14-14M19 15l6-6"/>' if kind in HATCH else "")
-            + f"</svg>{NAMES[kind]}</span>"
-            for kind, shape in self._marks.items()
-            if not shapely.is_empty(shape)
-        )
-        return f'<div class="marks">{entries}</div>'
+    def list_marks(self) -> list[tuple[str, str, bool]]:
+        """Return the legend: the CSS class and the name of each mark that the map has, and whether it is hatched."""
+        kinds = (kind for kind, shape in self._marks.items() if not shapely.is_empty(shape))
+        return [(kind, NAMES[kind], kind in HATCH) for kind in kinds]
 
     def describe(self) -> str:
         """Return one or two sentences on what the team has found."""
@@ -115,7 +106,7 @@ class FoundMap:
         revisions = counted(self._revisions, "revision")
         ground_m2 = shapely.area(shown.corrected.ground)
 
-        if not has_plan(shown.plan):
+        if self.is_planless:
             text = f"The team had no plan, and explored {ground_m2:.0f} m² of floor in {revisions}."
             found = []
         else:

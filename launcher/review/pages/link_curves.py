@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
-from html import escape
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
 from launcher.review.judging.breaks.measured_links import STEP_S, LinkSeries, MeasuredLinks
-from launcher.review.pages.strip import draw_box, draw_plot, draw_row, draw_ticks
-from launcher.wording import counted
+from launcher.review.pages.strip import Curve, Level, Row, Span
 
 if TYPE_CHECKING:
     from launcher.review.judging.figures.contact_breaks import Break
@@ -28,7 +26,7 @@ GRID_DB: Final = 20
 
 
 class LinkCurves:
-    """Draws the section on the links. All links share one scale.
+    """The section on the links. All links share one scale.
 
     Args:
         trace: the mission's trace.
@@ -38,72 +36,53 @@ class LinkCurves:
 
     def __init__(self, trace: MissionTrace, links: MeasuredLinks, breaks: Sequence[Break]) -> None:
         self._naming = trace.naming
-        self._links = links.links
-        self._duration_s = max(trace.duration_s, 1e-3)
-        self._sensitivity_dbm = trace.radio.sensitivity_dbm
-        self._has_hosts = trace.has_hosts
-        signals_dbm = np.concatenate([[self._sensitivity_dbm], *(one.signals_dbm for one in links.links)])
+        self.open = links.links[:MOST_OPEN]
+        self.folded = links.links[MOST_OPEN:]
+        self.duration_s = max(trace.duration_s, 1e-3)
+        self.sensitivity_dbm = trace.radio.sensitivity_dbm
+        signals_dbm = np.concatenate([[self.sensitivity_dbm], *(one.signals_dbm for one in links.links)])
+        self.has_signals = np.isfinite(signals_dbm[1:]).any()
         self._low_dbm = np.nanmin(signals_dbm) - 5.0
         self._high_dbm = np.nanmax(signals_dbm) + 5.0
         self._firsts = np.arange(0, len(links.times_s), max(math.ceil(len(links.times_s) / FINENESS), 1))
         """Index of the first sample of each interval."""
-        self._xs = 1000.0 * np.append(links.times_s[self._firsts], self._duration_s) / self._duration_s
+        self._xs = 1000.0 * np.append(links.times_s[self._firsts], self.duration_s) / self.duration_s
         """The x coordinates at which the intervals begin and end."""
-        self._breaks = "".join(
-            draw_box(self._duration_s, "gap", one.at_s, one.at_s + one.lasted_s, "no contact")
+        self.gaps = [
+            Span("gap", one.at_s, one.at_s + one.lasted_s, "no contact")
             for one in (listed.shown for listed in breaks if listed.measured)
-        )
+        ]
 
-    def draw(self) -> Iterator[str]:
-        """Yield the section's HTML; nothing if a mission on one machine has measured no link."""
-        if not self._links:
-            if self._has_hosts:
-                yield "<section><h2>Links</h2><p>No peer has recorded a measured link."
-                yield "For signal strengths, give each host <code>sensors.wifi</code>.</p></section>"
-            return
-        yield "<section><h2>Links</h2>"
-        yield self._strip(self._links[:MOST_OPEN])
-        if others := self._links[MOST_OPEN:]:
-            yield f"<details><summary>{counted(len(others), 'more link')}</summary>{self._strip(others)}</details>"
-        yield "<p class='note'>Each curve has the worse of the values that the link's two ends measured."
-        if any(np.isfinite(one.signals_dbm).any() for one in self._links):
-            yield f"Dashed: the sensitivity that the scenario states, {self._sensitivity_dbm:g} dBm."
-        else:
-            yield "No radio reported a signal strength."
-        yield "Delivery: from 0 to 100 % of the messages or ranges; green while the link was on the route."
-        breaks_note = "Red: the breaks of contact." if self._breaks else ""
-        yield f"{breaks_note}</p></section>"
+    def rows(self, links: Sequence[LinkSeries]) -> list[Row]:
+        """Return a heading, the signal and the delivery of each link."""
+        return [row for link in links for row in self._link(link)]
 
-    def _strip(self, links: Sequence[LinkSeries]) -> str:
-        rows = "".join(row for one in links for row in self._link(one))
-        return f'<div class="strip links">{rows}{draw_ticks(self._duration_s)}</div>'
-
-    def _link(self, link: LinkSeries) -> Iterator[str]:
-        name = escape(" – ".join(self._naming.call(end).removeprefix("the ") for end in link.ends))
-        yield f"<h4>{name} <small>{_summarise(link)}</small></h4>"
+    def _link(self, link: LinkSeries) -> Iterator[Row]:
+        name = " – ".join(self._naming.call(end).removeprefix("the ") for end in link.ends)
+        yield Row(name, kind="heading", label=_summarise(link))
         if np.isfinite(link.signals_dbm).any():
             heights = self._height(np.fmin.reduceat(link.signals_dbm, self._firsts))
-            lines = "".join(f'<polyline points="{points}"/>' for points in self._steps(heights, np.isfinite(heights)))
-            yield draw_row("signal", self._breaks + self._grid() + draw_plot(f"Signal of {name}", lines), "tall")
+            lines = [*map(Curve, self._steps(heights, np.isfinite(heights)))]
+            yield Row("signal", self.gaps, "tall", label=f"Signal of {name}", curves=lines, levels=self._grid())
         shares = np.fmin.reduceat(link.deliveries, self._firsts)
         is_on_route = np.logical_or.reduceat(link.is_on_route, self._firsts)
-        areas = "".join(
-            f'<polygon class="{kind}" points="{points}"/>'
+        areas = [
+            Curve(points, kind)
             for kind, is_shown in (("routed", is_on_route), ("spare", ~is_on_route))
             for points in self._steps(shares, is_shown & (shares > 0.0), is_closed=True)
-        )
-        yield draw_row("delivery", self._breaks + draw_plot(f"Delivery of {name}", areas), "flat")
+        ]
+        yield Row("delivery", self.gaps, "flat", label=f"Delivery of {name}", curves=areas)
 
     def _height(self, signals_dbm: Floats) -> Floats:
         return np.asarray((signals_dbm - self._low_dbm) / (self._high_dbm - self._low_dbm))
 
-    def _grid(self) -> str:
+    def _grid(self) -> list[Level]:
         highest_dbm = int(self._high_dbm) - GRID_DB // 2  # the line's label stands above it
-        levels_dbm = np.arange(self._sensitivity_dbm, max(highest_dbm, self._sensitivity_dbm + 1.0), GRID_DB)
-        return "".join(
-            f'<i class="{"" if row else "limit"}" style="bottom:{100.0 * height:.1f}%">{level_dbm:g} dBm</i>'
+        levels_dbm = np.arange(self.sensitivity_dbm, max(highest_dbm, self.sensitivity_dbm + 1.0), GRID_DB)
+        return [
+            Level(height, f"{level_dbm:g} dBm", "" if row else "limit")
             for row, (level_dbm, height) in enumerate(zip(levels_dbm, self._height(levels_dbm), strict=True))
-        )
+        ]
 
     def _steps(self, heights: Floats, is_shown: Bools, *, is_closed: bool = False) -> Iterator[str]:
         """Yield the SVG points of each stretch of a curve that is shown.

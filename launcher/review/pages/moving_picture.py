@@ -7,7 +7,6 @@ import math
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
-from html import escape
 from itertools import groupby, pairwise
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, NamedTuple
@@ -23,11 +22,12 @@ from launcher.review.judging.account import follow_team
 from launcher.review.judging.breaks.chain_breaks import ChainBreak
 from launcher.review.judging.figures.contact_breaks import Break
 from launcher.review.judging.text.break_text import name_cause, name_closers
-from launcher.review.pages.label_layout import BOLD, Box, LabelLayout
+from launcher.review.pages.label_layout import BOLD, Box, LabelLayout, Placed
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of
+from launcher.review.pages.templating import render
 from launcher.review.trace.published_tracks import name_likeliest, tracks_of
-from launcher.wording import counted, printable
+from launcher.wording import counted
 from planning.environment.room_labels import text_length
 from protocol.messages import Point, TrackReport
 
@@ -91,6 +91,9 @@ text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
 .belief {{ fill: none; stroke: {_BELIEF}; stroke-width: 1.5; stroke-dasharray: 5 4; stroke-linejoin: round }}
 .label {{ font-size: {LETTER}px; font-weight: bold; stroke: #fff; stroke-width: 4; stroke-linejoin: round;
   paint-order: stroke }}
+.likeliest {{ fill: {_BELIEF} }} .symbol {{ fill: {_INK}; stroke: #fff; stroke-width: 1.5 }}
+.down {{ fill: {_RED} }} .tracked_agent {{ fill: {_PERSON} }} .robot {{ fill: {_BLUE} }} .relay {{ fill: {_GREEN} }}
+.symbol text {{ fill: #fff; stroke: none; font-size: 11px; font-weight: bold; text-anchor: middle }}
 """
 
 _FONTS: Final = [f"{matplotlib.get_data_path()}/fonts/ttf/DejaVuSans{face}.ttf" for face in ("", "-Bold")]
@@ -103,6 +106,19 @@ class Moment(NamedTuple):
     time_s: float
     conditions: Mapping[str, str]
     chains: Sequence[Sequence[Point]]
+
+
+class Scene(NamedTuple):
+    """What moves on one sheet, in its units."""
+
+    paths: list[tuple[str, str]]
+    """The CSS class and the SVG path of each obstacle, link and track."""
+    beliefs: list[tuple[Point, float]]
+    """The centre and the radius of each track's circle."""
+    labels: list[tuple[str, str, Placed]]
+    """The text, the colour and the position of each label."""
+    symbols: list[tuple[str, str, Point]]
+    """The name, the CSS class and the position of each peer and router."""
 
 
 class MovingPicture:
@@ -133,9 +149,7 @@ class MovingPicture:
         places = np.concatenate([one.positions for one in self._trails])
         self._columns = 1 if floor.building is None else math.ceil(math.sqrt(len(floor.building.storeys)))
         side = WIDTH / self._columns
-        self._sheets: Sequence[MapSheet] = (
-            [MapSheet(floor, places, side, 10.0)] if floor.building is None else [*sheets_of(floor, places, side, 10.0)]
-        )
+        self._sheets = sheets_of(floor, places, side, 10.0)
         self._written = {
             one: [*one.written(floor), Box(8.0, 15.0, BOLD * LETTER * text_length(one.title), 0.6 * LETTER)]
             for one in self._sheets
@@ -149,17 +163,11 @@ class MovingPicture:
         Raises:
             OSError: the file cannot be written.
         """
-        floor = self._run.true_floor
-        maps = [
-            f'{one.floor(floor)}{one.stairs(10.0)}{one.names(floor)}<text class="label" x="8" y="20">'
-            f"{escape(one.title)}</text>"
-            for one in self._sheets
-        ]
-        background = self._render(f'<rect width="100%" height="100%" fill="#dfe4e9"/>{self._place(maps)}', system=True)
+        background = _rasterise(self._fill(floor=self._run.true_floor, scenes=None), system=True)
         moments = self.shown_moments()
 
         def draw(moment: Moment) -> Image.Image:
-            return Image.alpha_composite(background, self._render(self.draw(moment))).convert("RGB")
+            return Image.alpha_composite(background, _rasterise(self.draw(moment))).convert("RGB")
 
         # All frames share one palette, so that the file holds only what changes.
         samples = [draw(one) for one in {self._headline(one)[0]: one for one in moments}.values()]
@@ -183,16 +191,17 @@ class MovingPicture:
         return [self._moments[first] for first in firsts]
 
     def draw(self, moment: Moment) -> str:
-        """Return the SVG elements of everything that moves."""
+        """Return the SVG of everything that moves."""
         colour, title, detail = self._headline(moment)
         minutes, seconds = divmod(int(moment.time_s), 60)
-        return (
-            self._place(["".join(self._draw_sheet(sheet, moment)) for sheet in self._sheets])
-            + f'<rect width="{WIDTH}" height="{BAND}" fill="{colour}"/>'
-            + _text(title, 16, 27, "fill:#fff;font-size:21px;font-weight:bold")
-            + _text(detail, 16, 48, "fill:#fff;font-size:14px")
-            + _text(f"{minutes}:{seconds:02}", WIDTH - 16, 27, "fill:#fff;font-size:21px;text-anchor:end")
-            + "".join(self._draw_strip(moment.time_s))
+        return self._fill(
+            scenes={sheet: self._lay_out(sheet, moment) for sheet in self._sheets},
+            band=BAND,
+            colour=colour,
+            title=title,
+            detail=detail,
+            clock=f"{minutes}:{seconds:02}",
+            spells=self._draw_strip(moment.time_s),
         )
 
     # --- Words
@@ -228,30 +237,29 @@ class MovingPicture:
 
     # --- Shapes
 
-    def _draw_sheet(self, sheet: MapSheet, moment: Moment) -> Iterator[str]:
+    def _lay_out(self, sheet: MapSheet, moment: Moment) -> Scene:
+        scene = Scene([], [], [], [])
         labels = []
         taken = [*self._written[sheet]]
 
         for thing in self._trace.scenery.things:
             if thing.span_s[0] <= moment.time_s < thing.span_s[1]:
-                yield f'<path class="thing" d="{sheet.outline(shapely.Polygon(thing.outline))}"/>'
+                scene.paths.append(("thing", sheet.outline(shapely.Polygon(thing.outline))))
                 if len(self._trace.scenery.things) == 1 and sheet.has(corner := max(thing.outline, key=lambda p: p[1])):
                     labels.append(("obstacle", _THING, Box(*sheet.point(corner), 3.0, 3.0)))
 
         for link in (link for chain in moment.chains for link in pairwise(chain) if any(map(sheet.has, link))):
-            yield f'<path class="chain" d="{sheet.line(link)}"/>'
+            scene.paths.append(("chain", sheet.line(link)))
         for track in self._tracks_at(moment):
             if not track.is_lost:
-                yield f'<path class="belief" d="{sheet.way(np.array(track.path))}"/>'
+                scene.paths.append(("belief", sheet.way(np.array(track.path))))
             if sheet.has(track.position):
-                yield f'<circle class="belief" {sheet.circle(track.position, track.radius_m)}/>'
-                yield f'<circle fill="{_BELIEF}" {sheet.circle(track.position, 0.2)}/>'
+                scene.beliefs.append((sheet.point(track.position), sheet.scale * track.radius_m))
                 room = name_likeliest(track)
                 text = "track lost" if track.is_lost else f"believed: {room}" if room else "believed"
                 labels.append((text, _BELIEF, Box(*sheet.point(track.position), 5.0, 5.0)))
 
         broken = self._break_at(moment)
-        symbols = []
         chained = [place for chain in moment.chains for place in chain]
         closers = broken.closed_by if broken is not None and name_closers(broken) else ()
         for trail in sorted(self._trails, key=lambda one: one.role == "tracked_agent"):
@@ -262,10 +270,10 @@ class MovingPicture:
             x, y = sheet.point(trail.positions[until - 1])
             if trail.role == "tracked_agent":
                 since = int(np.searchsorted(trail.times_s, moment.time_s - TRAIL_S))
-                yield f'<path class="trail" d="{sheet.way(trail.positions[since:until])}"/>'
+                scene.paths.append(("trail", sheet.way(trail.positions[since:until])))
             relays = any(math.dist(place, trail.positions[until - 1]) < ON_CHAIN_M for place in chained)
-            symbol = _draw_symbol(trail, condition == "down", relays)
-            symbols.append(f'<g transform="translate({x:.1f} {y:.1f})">{symbol}</g>')
+            kind = "relay" if relays and trail.role == "robot" else trail.role
+            scene.symbols.append((trail.peer, "down" if condition == "down" else kind, (x, y)))
             taken.append(Box(x, y, SYMBOL, SYMBOL))
             if label := _label_of(trail, condition == "down", trail.peer in closers, self._trace.naming):
                 labels.append((*label, taken[-1]))
@@ -273,9 +281,8 @@ class MovingPicture:
         layout = LabelLayout(sheet.width, sheet.height, taken)
         for text, colour, beside in reversed(labels):  # the persons' labels are placed first
             if at := layout.place(text, LETTER, beside):
-                yield f'<path d="{at.leader}" stroke="{colour}"/>'
-                yield _text(text, at.x, at.y, f"fill:{colour};text-anchor:middle", "label")
-        yield from symbols
+                scene.labels.append((text, colour, at))
+        return scene
 
     def _tracks_at(self, moment: Moment) -> Iterator[TrackReport]:
         """Yield the latest track of each person with steps who is inside."""
@@ -284,8 +291,8 @@ class MovingPicture:
             if after and name in moment.conditions and moment.time_s < tracks[after - 1][0] + TRACK_LASTS_S:
                 yield tracks[after - 1][1]
 
-    def _draw_strip(self, until_s: float) -> Iterator[str]:
-        """Yield the timeline up to a moment, in the colours of the band.
+    def _draw_strip(self, until_s: float) -> Iterator[tuple[str, str]]:
+        """Yield the colour and the SVG path of each piece of the timeline up to a moment.
 
         The timeline also shows breaks that fall between two frames.
         """
@@ -295,7 +302,7 @@ class MovingPicture:
             if from_s <= until_s:
                 x = per_s * (from_s - half_s)
                 width = max(per_s * (min(to_s, until_s) - from_s + 2 * half_s), 1.0)
-                yield f'<path d="M{x:.1f} {self._height}v-{STRIP}h{width:.1f}v{STRIP}z" fill="{colour}"/>'
+                yield colour, f"M{x:.1f} {self._height}v-{STRIP}h{width:.1f}v{STRIP}z"
 
     @cached_property
     def _spells(self) -> list[tuple[str, float, float]]:
@@ -303,47 +310,20 @@ class MovingPicture:
         spells = ((colour, [*some]) for colour, some in groupby(self._moments, lambda one: self._headline(one)[0]))
         return [(colour, some[0].time_s, some[-1].time_s) for colour, some in spells]
 
-    def _place(self, contents: Sequence[str]) -> str:
-        """Put what is drawn on each sheet into the cell of that sheet."""
-        parts = []
-        for number, (sheet, content) in enumerate(zip(self._sheets, contents, strict=True)):
+    def _fill(self, **values: object) -> str:
+        """Fill the template, in which each sheet has a cell of its own."""
+        cells = {}
+        for number, sheet in enumerate(self._sheets):
             row, column = divmod(number, self._columns)
             x = (column + 0.5) * WIDTH / self._columns - 0.5 * sheet.width
-            y = BAND + row * math.ceil(sheet.height)
-            parts.append(
-                f'<svg x="{x:.0f}" y="{y}" width="{sheet.width:.0f}" height="{sheet.height:.0f}">{content}</svg>'
-            )
-        return "".join(parts)
-
-    def _render(self, content: str, *, system: bool = False) -> Image.Image:
-        """Render an SVG's content in RGBA.
-
-        ``system`` adds the system's fonts, which are slow to load but cover more writing systems.
-        """
-        svg = f'<svg xmlns="http://www.w3.org/2000/svg" width="{WIDTH}" height="{self._height}">{content}</svg>'
-        png = resvg_py.svg_to_bytes(svg, style_sheet=_STYLE, font_files=_FONTS, skip_system_fonts=not system)
-        return Image.open(io.BytesIO(png)).convert("RGBA")
+            cells[sheet] = x, BAND + row * math.ceil(sheet.height)
+        return render("animation.svg", width=WIDTH, height=self._height, cells=cells, **values)
 
 
-def _text(text: str, x: float, y: float, style: str, kind: str = "") -> str:
-    return f'<text class="{kind}" x="{x:.1f}" y="{y:.1f}" style="{style}">{escape(printable(text))}</text>'
-
-
-def _draw_symbol(trail: Trail, is_down: bool, relays: bool) -> str:
-    """Draw a peer or a router around the origin. A robot that relays has the colour of the chain."""
-    edge = 'stroke="#fff" stroke-width="1.5"'
-    if is_down:
-        cross = '<path d="M-4 -4l8 8m0 -8l-8 8" stroke="#fff" stroke-width="2.5"/>'
-        return f'<circle r="10" fill="{_RED}" {edge}/>{cross}'
-    if trail.role == "tracked_agent":
-        figure = '<circle cy="-3.5" r="3.2" fill="#fff"/><path d="M-5.5 6a5.5 5.5 0 0 1 11 0z" fill="#fff"/>'
-        return f'<circle r="12" fill="{_PERSON}" {edge}/>{figure}'
-    if trail.role == "robot":
-        number = "".join(sign for sign in trail.peer if sign.isdigit())
-        style = "fill:#fff;font-size:11px;font-weight:bold;text-anchor:middle"
-        return f'<circle r="9" fill="{_GREEN if relays else _BLUE}" {edge}/>{_text(number, 0, 4, style)}'
-    half = 10 if trail.role == "base_station" else 5
-    return f'<rect x="-{half}" y="-{half}" width="{2 * half}" height="{2 * half}" rx="3" fill="{_INK}" {edge}/>'
+def _rasterise(svg: str, *, system: bool = False) -> Image.Image:
+    """Render an SVG in RGBA. ``system`` adds the system's fonts, which load slowly but cover more writing systems."""
+    png = resvg_py.svg_to_bytes(svg, style_sheet=_STYLE, font_files=_FONTS, skip_system_fonts=not system)
+    return Image.open(io.BytesIO(png)).convert("RGBA")
 
 
 def _label_of(trail: Trail, is_down: bool, closes_gap: bool, naming: Naming) -> tuple[str, str] | None:

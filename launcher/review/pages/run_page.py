@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime
-from html import escape
 from typing import TYPE_CHECKING
 
 from launcher.review.judging.breaks.believed_path import BelievedPath
@@ -29,16 +28,14 @@ from launcher.review.judging.text.figure_text import (
 from launcher.review.judging.text.measured_missions import counted_shares
 from launcher.review.judging.text.verdict_person import built_in_answers
 from launcher.review.pages.break_cards import BreakCards
-from launcher.review.pages.coverage_picture import draw_coverage, write_survey
+from launcher.review.pages.coverage_picture import CoveragePicture, write_survey
 from launcher.review.pages.found_map import FoundMap
 from launcher.review.pages.link_curves import LinkCurves
-from launcher.review.pages.page_style import STYLE
-from launcher.review.pages.page_text import as_html, as_sentence, draw_table
-from launcher.review.pages.run_style import RUN_STYLE
+from launcher.review.pages.templating import render
 from launcher.review.pages.timeline import Timeline, name_evidence
 from launcher.review.pages.ways_picture import WaysPicture, colours_of
-from launcher.review.trace.maydays import describe_mayday
-from launcher.wording import counted, printable
+from launcher.review.trace.maydays import MaydayCall, describe_mayday
+from launcher.wording import capitalised, counted, printable
 
 if TYPE_CHECKING:
     from launcher.review.judging.conclusion import MeasuredRun
@@ -62,37 +59,47 @@ class RunPage:
         self._metrics = run.metrics
         self._trace = run.trace
         self._breaks = list_breaks(run.metrics)
-        self._colours = colours_of(run.trace)
-        self._links = MeasuredLinks.of(run.trace)
-        paths = {name: BelievedPath.of(run.trace.for_person(name)) for name in run.trace.persons}
-        self._paths = {name: path for name, path in paths.items() if path is not None}
 
     def write(self) -> str:
         """Return the HTML of the whole page."""
-        head = [
-            f'<!doctype html><html lang="en"><head><meta charset="utf-8"><title>{escape(self._name)}</title>',
-            '<meta name="viewport" content="width=device-width, initial-scale=1">',
-            f"<style>{STYLE}{RUN_STYLE}</style></head><body><main>",
-        ]
-        body = [
-            *self._summary(),
-            *self._strip(),
-            *self._map(),
-            *BreakCards(self._run, self._colours, self._links, self._paths).write(self._breaks),
-            *self._alarms(),
-            *LinkCurves(self._trace, self._links, self._breaks).draw(),
-            *write_survey(self._run.mission, self._run.environment, self._trace),
-            *draw_coverage(self._trace, self._run.true_floor, self._colours),
-            *self._faults(),
-            *self._orders(),
-            *self._figures(),
-            "</main></body></html>",
-        ]
-        return "\n".join((*head, *body))
+        run = self._run
+        trace = self._trace
+        metrics = self._metrics
+        colours = colours_of(trace)
+        links = MeasuredLinks.of(trace)
+        paths = {name: path for name in trace.persons if (path := BelievedPath.of(trace.for_person(name)))}
+        found = FoundMap.of(trace, run.environment, trace.duration_s)
+        coverages = [(at_s, report) for at_s, report in trace.coverages if report.epoch]
+        incidents = [f"{capitalised(one.text, (one.who,))}." for one in metrics.incidents]
+        orders = [(f"{one.at_s:.1f} s", one.operator, one.text, one.outcome) for one in metrics.orders]
+        figures = tell_figures(metrics, LIVE_LOGS if self._seed is None else SIMULATED_LOGS)
+
+        return render(
+            "run.html",
+            name=self._name,
+            complete=self._complete,
+            run=run,
+            colours=colours,
+            task=" ".join(self._describe_task()),
+            maydays=[(_tell_mayday(call), call.text) for call in metrics.maydays],
+            troubles={"Failures": metrics.failures, "Incidents": incidents},
+            tiles=self._tiles(),
+            timeline=Timeline(trace, metrics, colours, self._breaks),
+            timeline_notes=self._explain_timeline(),
+            ways=WaysPicture(trace, run.true_floor, self._breaks, links, paths, found),
+            breaks=BreakCards(run, self._breaks, links, paths),
+            alarms=[(f"{one.at_s:.1f} s", describe_length(one), one.cause, one.text) for one in metrics.alarms],
+            links=LinkCurves(trace, links, self._breaks),
+            survey=write_survey(run.mission, run.environment, trace),
+            coverage=CoveragePicture(trace, run.true_floor, *coverages[-1]) if coverages else None,
+            events=[self._faults(), ("Orders", ("time", "operator", "order", "reply"), orders)],
+            figures=[((), tell_measured(metrics)), (SHARES, tell_shares(metrics)), ((), figures)],
+            changes=(CHANGES_NOTE, CHANGES, tell_changes(metrics)),
+        )
 
     # --- Summary
 
-    def _summary(self) -> Iterator[str]:
+    def _describe_task(self) -> Iterator[str]:
         mission = self._run.mission
         metrics = self._metrics
         begun = datetime.fromtimestamp(mission.epoch_unix_s, UTC)
@@ -100,39 +107,15 @@ class RunPage:
         counts = {"robot": metrics.robots, "router": routers}
         team = " and ".join(counted(count, kind) for kind, count in counts.items() if count) or "the team"
 
-        yield f"<header><h1>{escape(self._name)}</h1><p>The task of {team} was to keep a "
         naming = metrics.naming
         alone = "a robot that somebody else drives" if naming.robots else "a walking person"
-        crew = f"each {naming.noun} of a crew: {escape(', '.join(metrics.persons))}"
+        whom = f"each {naming.noun} of a crew: {', '.join(metrics.persons)}" if metrics.persons else alone
         chain = "chain of radio links" if mission.radio.links == "radio" else "line-of-sight chain"
-        yield f"{chain} between a base station and {crew if metrics.persons else alone}."
+        yield f"The task of {team} was to keep a {chain} between a base station and {whom}."
         if self._seed is None:
             yield f"The run began on {begun:%Y-%m-%d at %H:%M} UTC and lasted {metrics.duration_s:.1f} s."
         else:
             yield f"The mission was simulated for {metrics.duration_s:.1f} s with seed {self._seed}."
-        if not self._complete:
-            yield " <b>The run was still running, or had been killed: these are the figures so far.</b>"
-        yield "</p>"
-
-        if metrics.maydays:
-            yield '<div class="alarm"><b>Mayday</b><ul>'
-            for call in metrics.maydays:
-                told = as_sentence(describe_mayday(call).removesuffix("."), (call.caller,))
-                yield f"<li>{escape(told)} <q><bdi>{escape(call.text)}</bdi></q></li>"
-            yield "</ul></div>"
-        if metrics.failures:
-            yield '<div class="alarm"><b>Failures</b><ul>'
-            yield "".join(f"<li>{as_html(failure)}</li>" for failure in metrics.failures)
-            yield "</ul></div>"
-        if metrics.incidents:
-            yield '<div class="alarm"><b>Incidents</b><ul>'
-            yield "".join(f"<li>{as_html(as_sentence(one.text, (one.who,)))}</li>" for one in metrics.incidents)
-            yield "</ul></div>"
-
-        yield '<dl class="tiles">'
-        for value, what in self._tiles():
-            yield f"<div><dd>{escape(value)}</dd><dt>{escape(what)}</dt></div>"
-        yield "</dl></header>"
 
     def _tiles(self) -> Iterator[tuple[str, str]]:
         """Yield the value and the caption of each figure in the summary."""
@@ -214,14 +197,9 @@ class RunPage:
         if metrics.alarms:
             yield str(len(metrics.alarms)), "alarms" if len(metrics.alarms) > 1 else "alarm"
 
-    # --- Timeline and map
+    # --- Timeline
 
-    def _strip(self) -> Iterator[str]:
-        yield "<section><h2>Timeline</h2>"
-        yield from Timeline(self._trace, self._metrics, self._colours, self._breaks).draw()
-        yield f'<p class="note">{" ".join(self._remarks())}</p></section>'
-
-    def _remarks(self) -> Iterator[str]:
+    def _explain_timeline(self) -> Iterator[str]:
         """Yield the notes that say what the timeline shows, what is missing from it, and why."""
         naming = self._metrics.naming
         who = f"each {naming.noun}" if self._metrics.persons else naming.the
@@ -264,73 +242,19 @@ class RunPage:
         if self._metrics.acting:
             yield "Acting: a voter directed a partition of the team that had no elected leader."
 
-    def _map(self) -> Iterator[str]:
-        found = FoundMap.of(self._trace, self._run.environment, self._trace.duration_s)
-        picture = WaysPicture(self._trace, self._run.true_floor, self._colours, self._links, self._paths, found)
+    # --- Faults
 
-        yield "<section class='map'><h2>Paths</h2>"
-        if found is not None:
-            yield f"<p>{found.describe()}</p>"
-        if doubts := self._run.environment.describe_doubts():
-            yield f"<p><b>The map may differ from its plan:</b> {as_html('; '.join(doubts))}.</p>"
-        yield f"<figure>{picture.draw(self._breaks)}</figure>{found.key() if found else ''}"
-
-        yield f"{picture.key()}<p class='note'>Rings: start positions. Discs: last positions."
-        if any(len(router.times_s) for router in self._trace.routers):
-            yield "Grey: routers."
-        if self._metrics.persons:
-            yield f"Squares and thick lines: {self._metrics.naming.noun}s."
-        if picture.tracks:
-            yield "Dashed: the likely positions, by steps. Dashed circle: the last one's radius, 95 times in 100."
-        elif picture.believed:
-            whose = "" if self._run.mission.estimator is None else ", by the built-in track"
-            yield f"Dashed: {self._metrics.naming.the}'s estimated path{whose}."
-        elif not self._trace.are_persons_known:
-            yield "The person has no path here, because the team received neither steps nor ranges."
-        if picture.believed and self._trace.chains:
-            yield "The band along it has the measured margin of the best link, and is missing without contact."
-        if self._breaks and (picture.believed or self._trace.are_persons_known):
-            is_estimated = picture.believed and self._metrics.measured
-            how = ", as estimated if the team measured the break" if is_estimated else ""
-            yield f"Crosses: where {self._metrics.naming.the} was when the chain broke{how}."
-        yield "</p></section>"
-
-    # --- Alarms, faults and orders
-
-    def _alarms(self) -> Iterator[str]:
-        """Yield the section with the alarms that the operator got."""
-        if rows := [(f"{one.at_s:.1f} s", describe_length(one), one.cause, one.text) for one in self._metrics.alarms]:
-            table = draw_table(("time", "lasted", "alarm", "first message"), rows)
-            yield f"<section><details><summary><h2>Alarms</h2></summary>{table}</details></section>"
-
-    def _faults(self) -> Iterator[str]:
-        """Yield the section on accidental and injected faults, and on who led after them."""
-        faults = self._trace.leader_terms.mishaps
-        if not faults:
-            return
+    def _faults(self) -> tuple[str, Sequence[str], list[Sequence[str]]]:
+        """Return title, heads and rows of the table of accidental and injected faults, and of who led after them."""
         followed = {(one.at_s, one.what): tell_succession(one) for one in self._metrics.takeovers}
         columns, title = (3, "What failed, and who took over") if followed else (2, "What failed")
         heads = ("time", "what happened", "takeover")[:columns]
-        rows = []
-        for at_s, fault in faults:
+        rows: list[Sequence[str]] = []
+        for at_s, fault in self._trace.leader_terms.mishaps:
             text = f"{fault.text}, as the scenario orders" if fault.is_planned else fault.text
             rows.append((f"{at_s:.1f} s", text, followed.get((at_s, fault.text), ""))[:columns])
-        yield f"<section><h2>{title}</h2>{draw_table(heads, rows)}</section>"
+        return title, heads, rows
 
-    def _orders(self) -> Iterator[str]:
-        """Yield the section with the operators' orders and the team's replies."""
-        if rows := [(f"{one.at_s:.1f} s", one.operator, one.text, one.outcome) for one in self._metrics.orders]:
-            yield f"<section><h2>Orders</h2>{draw_table(('time', 'operator', 'order', 'reply'), rows)}</section>"
 
-    # --- All figures
-
-    def _figures(self) -> Iterator[str]:
-        yield "<section><details><summary><h2>All figures</h2></summary>"
-        for heads, rows in (((), tell_measured(self._metrics)), (SHARES, tell_shares(self._metrics))):
-            yield draw_table(heads, rows) if rows else ""
-        yield draw_table((), tell_figures(self._metrics, LIVE_LOGS if self._seed is None else SIMULATED_LOGS))
-        if self._metrics.topology_changes:
-            yield "<details><summary>Decisions that changed the links</summary>"
-            yield f"<p class='note'>{CHANGES_NOTE}</p>"
-            yield f"{draw_table(CHANGES, tell_changes(self._metrics))}</details>"
-        yield "</details></section>"
+def _tell_mayday(call: MaydayCall) -> str:
+    return capitalised(describe_mayday(call).removesuffix("."), (call.caller,)) + "."

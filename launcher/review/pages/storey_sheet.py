@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from html import escape
+from collections.abc import Sequence
 
 import numpy as np
 import shapely
 
 from agents.reporting.recording.storey_marks import frame_bounds, from_below, mark_storey
 from launcher.review.pages.label_layout import Box
-from launcher.review.pages.map_sheet import AROUND_M, LONG_SIDE, MapSheet
+from launcher.review.pages.map_sheet import AROUND_M, LONG_SIDE, Lettering, MapSheet
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.room_labels import text_length
@@ -56,32 +55,30 @@ class StoreySheet(MapSheet):
         way = super().way
         return "".join(way(moved[first:after]) for first, after in edges)
 
-    def stairs(self, letter: float = 12.0) -> str:
-        """Return the SVG of the flights and lifts, with labels of height ``letter`` in units of the picture."""
-        marks = [*mark_storey(self._building, self._storey)]
-        shapes = (f'<path class="steps" d="{self.outline(one.area)}{self.outline(one.lines)}"/>' for one in marks)
-        labels = []
-        for text, (x, y, _, _), is_upright in self._stair_labels(letter):
-            turn = f' transform="rotate(-90 {x:.1f} {y:.1f})"' if is_upright else ""
-            labels.append(f'<text x="{x:.1f}" y="{y:.1f}" style="font-size:{letter:g}px"{turn}>{escape(text)}</text>')
-        return f'{"".join(shapes)}<g class="rooms">{"".join(labels)}</g>'
+    def stairs(self) -> list[str]:
+        """Return an SVG path for each flight and lift."""
+        return [self.outline(one.area) + self.outline(one.lines) for one in mark_storey(self._building, self._storey)]
 
-    def written(self, environment: Environment, letter: float = 12.0) -> list[Box]:
-        """Return the boxes in which the names of rooms, flights and lifts stand."""
-        return [*super().written(environment, letter), *(box for _, box, _ in self._stair_labels(letter))]
-
-    def _stair_labels(self, letter: float) -> Iterator[tuple[str, Box, bool]]:
-        """Yield the label of each flight and lift, its box, and whether the text runs upwards."""
+    def stair_names(self, letter: float) -> list[Lettering]:
+        """Return the names of the flights and lifts. ``letter`` is the text's height in picture units."""
+        names = []
         for one in mark_storey(self._building, self._storey):
             west, south, east, north = shapely.bounds(one.area).tolist()
             is_upright = north - south > 1.5 * (east - west)
             halves = 0.5 * letter * text_length(one.label), 0.6 * letter
-            yield one.label, Box(*self.point(one.position), *(halves[::-1] if is_upright else halves)), is_upright
+            box = Box(*self.point(one.position), *(halves[::-1] if is_upright else halves))
+            names.append(Lettering([one.label], box, is_upright))
+        return names
 
 
 def sheets_of(
-    floor: Environment, places: Floats, long_side: float = LONG_SIDE, around_m: float = AROUND_M
-) -> Iterator[StoreySheet]:
-    """Return a sheet for each storey of a building, the highest first, around positions (n, 2) of the plane."""
-    assert floor.building is not None
-    return (StoreySheet(floor, storey, places, long_side, around_m) for storey in from_below(floor.building)[::-1])
+    floor: Environment,
+    places: Floats,
+    long_side: float = LONG_SIDE,
+    around_m: float = AROUND_M,
+    bounds: tuple[float, float, float, float] | None = None,
+) -> list[MapSheet]:
+    """Return the sheet of a single floor within ``bounds``, or one for each storey of a building, the highest first."""
+    if floor.building is None:
+        return [MapSheet(floor, places, long_side, around_m, bounds)]
+    return [StoreySheet(floor, storey, places, long_side, around_m) for storey in from_below(floor.building)[::-1]]

@@ -1,12 +1,9 @@
-"""Draws rows along the time axis of a mission. The timeline and the curves of links consist of such rows.
-
-A row's boxes are placed by shares of the mission's time, so that their text keeps its size on any screen.
-"""
+"""Rows along the time axis of a mission. The timeline and the curves of links consist of such rows."""
 
 from __future__ import annotations
 
-from html import escape
-from typing import Final
+from collections.abc import Sequence
+from typing import Final, NamedTuple
 
 MOST_TICKS: Final = 8
 
@@ -14,33 +11,50 @@ STEPS_S: Final = (1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 
 """The possible times between two ticks. The last one suits a mission of a day."""
 
 
-def draw_box(
-    duration_s: float, kind: str, from_s: float, until_s: float, title: str, text: str = "", link: str = ""
-) -> str:
-    """Return a box that spans an interval of a mission. ``kind`` has the box's CSS classes."""
-    left, right = (100.0 * min(max(at_s / duration_s, 0.0), 1.0) for at_s in (from_s, until_s))
-    tag, href = ("a", f' href="#{link}"') if link else ("span", "")
-    return (
-        f'<{tag}{href} class="{kind}" style="left:{left:.2f}%;width:{right - left:.2f}%" title="{escape(title)}">'
-        f"{escape(text)}</{tag}>"
-    )
+class Span(NamedTuple):
+    """A box over an interval of the mission. ``kind`` has its CSS classes, and ``title`` is its tooltip."""
+
+    kind: str
+    from_s: float
+    until_s: float
+    title: str
+    text: str = ""
+    link: str = ""
+    colour: str = ""
+
+    def style(self, duration_s: float) -> str:
+        """Return the CSS that places and colours the box."""
+        left, right = (100.0 * min(max(at_s / duration_s, 0.0), 1.0) for at_s in (self.from_s, self.until_s))
+        return f"left:{left:.2f}%;width:{right - left:.2f}%" + (f";--c:{self.colour}" if self.colour else "")
 
 
-def draw_plot(label: str, curves: str) -> str:
-    """Return an SVG of curves that fills its row. Time runs from x = 0 to 1000, and height from y = 100 to 0."""
-    return f'<svg viewBox="0 0 1000 100" preserveAspectRatio="none" role="img" aria-label="{label}">{curves}</svg>'
+class Curve(NamedTuple):
+    """The SVG points of a curve. Time runs from x = 0 to 1000, and height from y = 100 to 0."""
+
+    points: str
+    kind: str = ""
+    peer: str = ""
+    colour: str = ""
 
 
-def draw_row(name: str, inside: str, kind: str = "", colour: str = "") -> str:
-    """Return a row with its name, which must already be escaped."""
-    own = f' style="color:{colour};font-weight:600" title="{name}"' if colour else ""
-    return f'<div class="row {kind}"><span{own}>{name}</span><div>{inside}</div></div>'
+class Level(NamedTuple):
+    """A grid line, at a height from 0 to 1."""
+
+    height: float
+    text: str
+    kind: str = ""
 
 
-def draw_ticks(duration_s: float) -> str:
-    """Return the row with the time axis."""
-    ticks = (f'<i style="left:{100 * at_s / duration_s:.2f}%">{at_s} s</i>' for at_s in ticks_of(duration_s))
-    return draw_row("", "".join(ticks), "ticks")
+class Row(NamedTuple):
+    """A row. ``label`` names its curves for screen readers. A row of the kind ``heading`` has only name and label."""
+
+    name: str
+    spans: Sequence[Span] = ()
+    kind: str = ""
+    colour: str = ""
+    label: str = ""
+    curves: Sequence[Curve] = ()
+    levels: Sequence[Level] = ()
 
 
 def ticks_of(duration_s: float) -> range:

@@ -1,203 +1,141 @@
-"""SVG charts for the page of an evaluation: missions as dots, and curves of their contact."""
+"""The charts of the reports, which matplotlib draws as SVG elements in the colours of the page's theme."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import dataclass
-from html import escape
-from typing import Final
+import io
+import math
+import re
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING, Final, Literal, NamedTuple
+from xml.etree import ElementTree
 
 import numpy as np
+from markupsafe import Markup
 
-from launcher.simulate.evaluation.summary import Mean
+from launcher.simulate.evaluation.plots import COLOURS, STYLE, draw_missions, finish_panel, save_svg
+from launcher.simulate.evaluation.summary import mean_of, name_mission
+from launcher.wording import printable
+from planning.environment.room_labels import text_length
 
-WIDTH: Final = 720
-"""Width of a chart, in SVG units. The chart shrinks with the page."""
+if TYPE_CHECKING:
+    from matplotlib.axes import Axes
 
-_LEFT = 150
-_RIGHT = 24
-_ROW = 30
+    from launcher.simulate.evaluation.outcomes import Outcome
 
-_LETTER: Final = 8
-"""Greatest width of a letter in a label."""
+WIDTH_PT: Final = 540
+"""Width of a chart with short labels. The chart shrinks with the page."""
 
-_LEAST_SCALE: Final = 0.78
-"""Least size of a unit on a screen, in pixels, at which the labels can still be read."""
+LEFT_PT: Final = 112
+"""Width for short labels on the left."""
+
+LEAST_SCALE: Final = 1.04
+"""Least size of a point on a screen, in pixels, at which the labels can still be read."""
+
+THEME: Final = {"#000000": "var(--ink)"} | {colour: f"var(--hue{number})" for number, colour in enumerate(COLOURS)}
+"""A colour of matplotlib → the page's colour for it, which follows a light or a dark theme."""
 
 
-@dataclass(frozen=True)
-class MissionRow:
+class MissionRow(NamedTuple):
     """The missions of a policy with teams of one size."""
 
     label: str
-    colour: str
-    faint: bool
-    """Whether the row's curve is dashed. Dashes tell two teams of the same policy apart."""
-    shares: Sequence[float]
-    """Each mission's share of the time in contact, from 0 to 1."""
-    titles: Sequence[str]
-    """The tooltip of each mission."""
-    mean: Mean
+    hue: int
+    is_dashed: bool
+    """Dashes tell two teams of the same policy apart."""
+    missions: Sequence[Outcome]
     known_way: float | None
     """A lower bound on the contact of a team that knows the person's path in advance; None in the fast world."""
 
 
-@dataclass(frozen=True)
-class SizePoint:
-    """The missions of teams of one size. Shares run from 0 to 1."""
+def chart_missions(rows: Sequence[MissionRow]) -> Markup:
+    """Draw a dot for each mission, the mean with its interval, and a triangle for teams that know the path."""
 
-    robots: int
-    share: float
-    low: float
-    high: float
-    missions: Sequence[float]
+    def draw(axes: Axes) -> None:
+        least = _label_contact(axes, rows)
+        for place, row in enumerate(rows):
+            shares = [one.chain for one in row.missions]
+            mean = mean_of(shares)
+            dots = draw_missions(axes, place, COLOURS[row.hue], shares, mean.value, mean.interval(least))
+            dots.set_urls([printable(f"{name_mission(one)}: {100.0 * one.chain:.1f} %") for one in row.missions])
+            if row.known_way is not None:
+                axes.plot(row.known_way, place, "k>", markersize=7, markerfacecolor="none")
+        axes.set_yticks(range(len(rows)), [printable(row.label) for row in rows])
+        axes.set_ylim(len(rows) - 0.5, -0.5)
 
-
-def draw_missions(rows: Sequence[MissionRow]) -> str:
-    """Draw a dot for each mission, the mean with its interval, and a diamond for teams that know the path."""
-    least = min(0.9, *(min(row.shares) for row in rows))
-    least = np.floor(least * 10.0) / 10.0
-    height = _ROW * len(rows) + 52
-    overhang = max(0, _LETTER * max(len(row.label) for row in rows) + 12 - _LEFT)
-
-    parts = [_open(height, "Share of the time in contact, a dot for each mission", overhang)]
-    parts += _grid(least, 6, _ROW * len(rows) + 6)
-
-    for number, row in enumerate(rows):
-        middle = 6 + _ROW * number + _ROW / 2
-        parts.append(f'<text x="{_LEFT - 12}" y="{middle + 4:.1f}" text-anchor="end">{escape(row.label)}</text>')
-        for place, (share, title) in enumerate(zip(row.shares, row.titles, strict=True)):
-            y = middle + 9.0 * ((place * 0.618034) % 1.0 - 0.5)  # spread, so that dots at 100 % can be counted
-            parts.append(
-                f'<circle cx="{_x(share, least):.1f}" cy="{y:.1f}" r="3.2" fill="{row.colour}" fill-opacity=".38">'
-                f"<title>{escape(title)}</title></circle>"
-            )
-
-        x = _x(row.mean.value, least)
-        ends = row.mean.interval(least)
-        low, high = (x, x) if ends is None else (_x(end, least) for end in ends)
-        parts.append(
-            f'<path d="M{low:.1f} {middle:.1f}H{high:.1f}M{x:.1f} {middle - 10:.1f}v20" stroke="{row.colour}" '
-            f'stroke-width="2.4" fill="none"/>'
-        )
-
-        if row.known_way is not None:
-            x = _x(row.known_way, least)
-            parts.append(f'<path d="M{x:.1f} {middle - 5.5:.1f}l5.5 5.5-5.5 5.5-5.5-5.5z" class="known"/>')
-
-    return "".join(parts) + "</svg>"
+    left_pt = max(LEFT_PT, *(round(12 * text_length(printable(row.label))) + 12 for row in rows))
+    return make_chart(draw, "Share of the time in contact, a dot for each mission", 22 * len(rows), left_pt)
 
 
-def draw_curves(rows: Sequence[MissionRow]) -> str:
+def chart_curves(rows: Sequence[MissionRow]) -> Markup:
     """Draw the share of the missions that keep contact for at least a given share of the time."""
-    least = np.floor(10.0 * min(0.9, *(min(row.shares) for row in rows))) / 10.0
-    top = 10
-    bottom = 210
 
-    parts = [_open(bottom + 46, "Share of missions that keep contact for at least a given share of the time")]
-    parts += _grid(least, top, bottom)
-    for share in (0.0, 0.5, 1.0):
-        y = bottom - share * (bottom - top)
-        parts.append(f'<text x="{_LEFT - 8}" y="{y + 4:.1f}" text-anchor="end">{100 * share:.0f} %</text>')
-    parts.append(f'<text x="{_LEFT - 58}" y="{(top + bottom) / 2 + 4:.1f}" text-anchor="end">missions</text>')
+    def draw(axes: Axes) -> None:
+        least = _label_contact(axes, rows)
+        for row in rows:
+            shares = [least, *sorted(one.chain for one in row.missions)]
+            (curve,) = axes.step(shares, np.linspace(1.0, 0.0, len(shares)), where="post")
+            curve.set(color=COLOURS[row.hue], linestyle="--" if row.is_dashed else "-", url=printable(row.label))
+        axes.set_yticks([0.0, 0.5, 1.0], ["0 %", "50 %", "100 %"])
+        axes.set(ylabel="missions", ylim=(0.0, 1.0))
 
-    for row in rows:
-        path = f"M{_LEFT} {top}"
-        above = len(row.shares)
-        for share in sorted(row.shares):
-            path += f"H{_x(share, least):.1f}"
-            above -= 1
-            path += f"V{bottom - above / len(row.shares) * (bottom - top):.1f}"
-        dashes = ' stroke-dasharray="5 4"' if row.faint else ""
-        parts.append(
-            f'<path d="{path}" fill="none" stroke="{row.colour}" stroke-width="2"{dashes}>'
-            f"<title>{escape(row.label)}</title></path>"
-        )
-
-    return "".join(parts) + "</svg>"
+    return make_chart(draw, "Share of missions that keep contact for at least a given share of the time", 150)
 
 
-def draw_team_sizes(points: Sequence[SizePoint], reached: Sequence[float], aim: float) -> str:
-    """Draw contact over team size, with intervals.
+def _label_contact(axes: Axes, rows: Sequence[MissionRow]) -> float:
+    """Make x the share of the time in contact, and return the least share that it shows."""
+    least = math.floor(10.0 * min(0.9, *(one.chain for row in rows for one in row.missions))) / 10.0
+    axes.set(xlim=(least, 1.0), xlabel="share of the time in contact")
+    tick_shares(axes, "x")
+    return least
 
-    A line marks the aim. A stepped curve shows the share of the floor that chains reach.
 
-    Args:
-        points: the results of each size, the smallest team first. There may be none.
-        reached: the share of the floor that a chain of 0, 1, 2… robots reaches. The last value holds for larger teams.
-        aim: the desired share of the time in contact.
+def tick_shares(axes: Axes, name: Literal["x", "y"]) -> None:
+    """Give an axis of shares from 0 to 1 its ticks in percent, and its grid."""
+    axes.locator_params(axis=name, nbins=7, steps=[1, 2, 5, 10])
+    (axes.xaxis if name == "x" else axes.yaxis).set_major_formatter(lambda share, _: f"{100.0 * share:z.0f} %")
+    axes.tick_params(length=0, pad=6)
+    finish_panel(axes, name)
+
+
+def make_chart(draw: Callable[[Axes], None], label: str, panel_pt: int, left_pt: int = LEFT_PT) -> Markup:
+    """Return an SVG element with one panel, whose text is escaped. ``label`` names it for screen readers.
+
+    The panel is ``panel_pt`` high, and has ``left_pt`` for its labels. The ``url`` of an artist becomes its tooltip.
     """
-    sizes = [point.robots for point in points]
-    first = max(0, min(len(reached) - 2, sizes[0] - 1)) if sizes else 0
-    last = max([len(reached), *sizes])
-    shares = [aim - 0.05, *(min(one.low, *one.missions) for one in points)] if points else [0.0]
-    least = max(0.0, np.floor(10.0 * min(shares)) / 10.0)
+    from matplotlib import rc_context
+    from matplotlib.figure import Figure
 
-    left = 56
-    right = WIDTH - _RIGHT
-    top = 12
-    bottom = 250
-    pitch = (right - left) / (last - first + 1)
+    width_pt = WIDTH_PT + max(0, left_pt - LEFT_PT)
+    height_pt = panel_pt + 44
+    file = io.StringIO()
+    with rc_context(STYLE):
+        figure = Figure(figsize=(width_pt / 72, height_pt / 72), frameon=False)
+        box = left_pt / width_pt, 36 / height_pt, 1.0 - (left_pt + 18) / width_pt, panel_pt / height_pt
+        draw(figure.add_axes(box, frame_on=False))
+        for artist in figure.findobj():
+            artist.set_clip_on(False)  # a dot at 100 % stays whole
+        save_svg(figure, file)
 
-    def x(robots: float) -> float:
-        return left + (robots - first + 0.5) * pitch
-
-    def y(share: float) -> float:
-        return float(bottom - (max(share, least) - least) / (1.0 - least) * (bottom - top))
-
-    parts = [_open(bottom + 46, "Share of the time in contact, by the number of robots")]
-    for share in np.arange(1.0, least - 1e-9, -0.05 if least > 0.75 else -0.1 if least > 0.35 else -0.2):
-        parts.append(f'<path d="M{left} {y(share):.1f}H{right}" class="grid"/>')
-        parts.append(f'<text x="{left - 8}" y="{y(share) + 4:.1f}" text-anchor="end">{abs(100 * share):.0f} %</text>')
-
-    for robots in range(first, last + 1):
-        height = bottom - y(reached[min(robots, len(reached) - 1)])
-        parts.append(
-            f'<rect x="{x(robots - 0.5):.1f}" y="{bottom - height:.1f}" width="{pitch:.1f}" height="{height:.1f}" '
-            f'fill="var(--wall)" fill-opacity=".16"/>'
-        )
-        if pitch > 22 or robots % 2 == 0:
-            parts.append(f'<text x="{x(robots):.1f}" y="{bottom + 18}" text-anchor="middle">{robots}</text>')
-    parts.append(f'<text x="{(left + right) / 2}" y="{bottom + 38}" text-anchor="middle">robots</text>')
-
-    parts.append(f'<path d="M{left} {y(aim):.1f}H{right}" class="next"/>')
-    parts.append(f'<text x="{left + 6}" y="{y(aim) + 15:.1f}">aim</text>')
-
-    curve = " ".join(f"{x(one.robots):.1f},{y(one.share):.1f}" for one in points)
-    parts.append(f'<g stroke="var(--hue0)" fill="var(--hue0)"><polyline points="{curve}" fill="none"/>')
-    for one in points:
-        middle = x(one.robots)
-        parts.append(
-            f'<path d="M{middle - 5:.1f} {y(one.low):.1f}h10m-5 0V{y(one.high):.1f}m-5 0h10" fill="none" '
-            f'stroke-width="2"/><circle cx="{middle:.1f}" cy="{y(one.share):.1f}" r="4.5"/>'
-        )
-        parts += [
-            f'<circle cx="{middle + 10 + 8 * (place * 0.618034 % 1.0):.1f}" cy="{y(share):.1f}" r="2.6" stroke="none" '
-            'fill-opacity=".45"/>'
-            for place, share in enumerate(one.missions)
-        ]
-    return "".join(parts) + "</g></svg>"
+    size = {"viewBox": f"0 0 {width_pt} {height_pt}", "style": f"min-width:{LEAST_SCALE * width_pt:.0f}px"}
+    svg = ElementTree.Element("svg", size | {"role": "img", "aria-label": label})
+    svg.extend(ElementTree.fromstring(file.getvalue()).iterfind("{*}g"))  # without metadata and style sheet
+    for element in svg.findall(".//*"):
+        _adapt(element)
+    return Markup(ElementTree.tostring(svg, encoding="unicode"))
 
 
-def _open(height: float, title: str, overhang: int = 0) -> str:
-    """Return the opening SVG of a chart. The chart is widened to the left by ``overhang``, for long labels."""
-    width = WIDTH + overhang
-    style = f' style="min-width: {_LEAST_SCALE * width:.0f}px"' if overhang else ""
-    return f'<svg viewBox="{-overhang} 0 {width} {height:.0f}"{style} role="img" aria-label="{escape(title)}">'
+def _adapt(element: ElementTree.Element) -> None:
+    """Make an element of matplotlib's file fit for HTML, with the page's font and colours."""
+    element.tag = element.tag.partition("}")[2]
+    if style := element.get("style"):
+        style = re.sub("font-family: [^;]*;?", "", style)
+        element.set("style", re.sub(r"#\w{6}", lambda colour: THEME.get(colour[0], colour[0]), style))
 
-
-def _x(share: float, least: float) -> float:
-    return _LEFT + (share - least) / (1.0 - least) * (WIDTH - _LEFT - _RIGHT)
-
-
-def _grid(least: float, top: float, bottom: float) -> list[str]:
-    """Return the grid lines, the labels and the title of the axis for the share of time."""
-    step = 0.1 if least > 0.35 else 0.2
-    middle = (_LEFT + WIDTH - _RIGHT) / 2
-    title = "share of the time in contact"
-    parts = [f'<text x="{middle:.1f}" y="{bottom + 38}" text-anchor="middle">{title}</text>']
-    for share in np.arange(1.0, least - 1e-9, -step):
-        x = _x(share, least)
-        parts.append(f'<path d="M{x:.1f} {top}V{bottom}" class="grid"/>')
-        parts.append(f'<text x="{x:.1f}" y="{bottom + 18}" text-anchor="middle">{100 * share:.0f} %</text>')
-    return parts
+    link = element.attrib.pop("{http://www.w3.org/1999/xlink}href", "")
+    if element.tag == "use":
+        element.set("xlink:href", link)
+    elif element.tag == "a":
+        element.tag = "g"
+        ElementTree.SubElement(element, "title").text = link
+    if element.tag == "g":
+        element.attrib.pop("id", None)  # each chart has the same ones

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Final
 
 from launcher.simulate.evaluation.axes import AS_STATED
 from launcher.simulate.evaluation.method_options import read_value
-from launcher.simulate.evaluation.plots import COLOURS, PANEL_IN, STYLE
+from launcher.simulate.evaluation.plots import COLOURS, PANEL_IN, STYLE, finish_panel, save_svg
 from launcher.simulate.evaluation.summary import FEWEST, mean_of
 from launcher.simulate.studies.drawing import new_figure
 from launcher.wording import printable
@@ -100,7 +100,7 @@ def _write_plot(all_curves: Sequence[Curves], file: Path, labels: Labels) -> Non
         sheet.supxlabel(
             f"Means. Bars and bands: their 95 % intervals on these floors, from {FEWEST} missions on.", fontsize=9
         )
-        sheet.savefig(file, format="svg", metadata={"Date": None})
+        save_svg(sheet, file)
 
 
 def _draw_panel(axes: Axes, curves: Curves, figure: Figure, labels: Labels) -> None:
@@ -138,8 +138,7 @@ def _draw_panel(axes: Axes, curves: Curves, figure: Figure, labels: Labels) -> N
     low, high = axes.get_ylim()
     widening = max(10.0 ** (1 - figure.decimals) - (high - low), 0.0)
     axes.set_ylim(low - 0.5 * widening, high + 0.5 * widening)
-    axes.grid(alpha=0.25, linewidth=0.6)
-    axes.spines[["top", "right"]].set_visible(False)
+    finish_panel(axes, "both")
 
 
 def _draw_legend(axes: Axes, curves: Curves, labels: Labels) -> None:

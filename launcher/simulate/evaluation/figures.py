@@ -24,6 +24,11 @@ class Figure:
     decimals: int = 1
 
     @property
+    def heading(self) -> str:
+        """The title with the unit."""
+        return f"{self.title}, {self.unit}"
+
+    @property
     def scale(self) -> float:
         """The factor from the stored number to the shown one."""
         return 100.0 if self.unit == PERCENT else 1.0

@@ -26,7 +26,7 @@ class Labels:
 
     def of_figure(self, figure: Figure) -> str:
         """The title of a figure, with its unit."""
-        return self.texts.get(figure.column, f"{figure.title}, {figure.unit}")
+        return self.texts.get(figure.column, figure.heading)
 
     def of_method(self, label: str) -> str:
         """The text for the label of a policy, an estimator, or both."""

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import math
+import warnings
 from collections.abc import Sequence
 from itertools import zip_longest
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Any, Final, Literal, TextIO
 
 import numpy as np
 
@@ -18,6 +19,8 @@ from launcher.wording import printable
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
+    from matplotlib.collections import PathCollection
+    from matplotlib.figure import Figure as Sheet
 
     from launcher.simulate.evaluation.comparison import Comparison
 
@@ -85,7 +88,31 @@ def _write_plot(comparisons: Sequence[Comparison], most_columns: int, file: Path
             f"Dots: missions. Diamond: the mean. Bar: its 95 % interval on these floors, from {FEWEST} missions on.",
             fontsize=9,
         )
+        save_svg(sheet, file)
+
+
+def save_svg(sheet: Sheet, file: Path | TextIO) -> None:
+    """Save a figure as SVG, without a date."""
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", "Glyph .* missing from font")  # the viewer's fonts draw the text
         sheet.savefig(file, format="svg", metadata={"Date": None})
+
+
+def draw_missions(
+    axes: Axes, row: int, colour: str, values: Sequence[float], mean: float, interval: Sequence[float] | None
+) -> PathCollection:
+    """Draw a row with a dot for each mission, and a diamond for the mean with its interval. Return the dots."""
+    spread = 0.5 * ((0.5 + 0.618 * np.arange(len(values))) % 1.0 - 0.5)  # equal values can be counted
+    dots = axes.scatter(values, row + spread, s=16, color=colour, alpha=0.35, linewidths=0, zorder=2)
+    arms = None if interval is None else [[abs(end - mean)] for end in interval]
+    axes.errorbar(mean, row, xerr=arms, fmt="D", color=colour, markersize=5, capsize=3)
+    return dots
+
+
+def finish_panel(axes: Axes, grid: Literal["x", "y", "both"]) -> None:
+    """Give a panel a pale grid, and leave it open at the top and on the right."""
+    axes.grid(axis=grid, alpha=0.25, linewidth=0.6)
+    axes.spines[["top", "right"]].set_visible(False)
 
 
 def _draw_panel(axes: Axes, comparison: Comparison, figure: Figure, labels: Labels) -> None:
@@ -98,13 +125,10 @@ def _draw_panel(axes: Axes, comparison: Comparison, figure: Figure, labels: Labe
             axes.text(0.5, row, "does not apply", transform=beside, ha="center", va="center", color=BASELINE)
             continue
 
-        colour = COLOURS[row % len(COLOURS)]
-        values = figure.scale * np.array(figure.read_all(own))
-        spread = 0.5 * ((0.5 + 0.618 * np.arange(len(values))) % 1.0 - 0.5)
-        axes.plot(values, row + spread, "o", color=colour, alpha=0.35, markersize=4, markeredgewidth=0)
-        half = None if math.isinf(mean.half) else figure.scale * mean.half
-        axes.errorbar(figure.scale * mean.value, row, xerr=half, fmt="D", color=colour, markersize=5, capsize=3)
-        shown += [] if half is None else [figure.scale * mean.value - half, figure.scale * mean.value + half]
+        values = [figure.scale * value for value in figure.read_all(own)]
+        ends = [figure.scale * (mean.value + side * mean.half) for side in (-1, 1) if math.isfinite(mean.half)]
+        draw_missions(axes, row, COLOURS[row % len(COLOURS)], values, figure.scale * mean.value, ends or None)
+        shown += ends
 
     lowest = min([0.0, *shown])
     highest = max([100.0 if figure.unit == PERCENT else 0.01, *shown])
@@ -114,5 +138,4 @@ def _draw_panel(axes: Axes, comparison: Comparison, figure: Figure, labels: Labe
     axes.set_yticks(range(len(comparison.methods)), [*map(labels.of_method, comparison.methods)])
     axes.set_ylim(len(comparison.methods) - 0.5, -0.5)
     axes.set_xlabel(labels.of_figure(figure))
-    axes.grid(axis="x", alpha=0.25, linewidth=0.6)
-    axes.spines[["top", "right"]].set_visible(False)
+    finish_panel(axes, "x")

@@ -20,9 +20,9 @@ def test_a_map_is_told_as_it_was_at_each_time() -> None:
     early = FoundMap(trace, PLAN, 2.0)
     last = FoundMap(trace, PLAN, 12.0)
     assert early.describe() == "The team corrected its map in 1 revision. The last revision has 1 obstacle."
-    assert WholePage(early.key()).texts == ["obstacle that the plan lacks"]
+    assert [name for _, name, _ in early.list_marks()] == ["obstacle that the plan lacks"]
     assert "2 revisions. The last revision has 0.7 m² of floor that the plan lacks, 1 obstacle, " in last.describe()
-    assert len(WholePage(last.key()).texts) == 6
+    assert len(last.list_marks()) == 6
     assert FoundMap.of(a_run([]).trace, PLAN, 12.0) is None
 
 

@@ -90,7 +90,7 @@ def test_in_a_building_everybody_is_drawn_on_their_own_storey() -> None:
     records = [*tracks("base", (2.5, 2.0)), *tracks("agent", way), *tracks("robot1", (10.0, 6.0))]
     trace = MissionTrace.of(records, mission, 10.0, space=house().space)
     picture = MovingPicture(MeasuredRun(mission, house(), trace, measure(trace, house())))
-    first, *_, last = (re.findall("<svg.*?</svg>", picture.draw(one)) for one in picture.shown_moments())
+    first, *_, last = (re.findall("<svg x=.*?</svg>", picture.draw(one), re.DOTALL) for one in picture.shown_moments())
     assert [">person<" in storey for storey in (*first, *last)] == [False, True, True, False]
     assert [">base station<" in storey for storey in last] == [False, True]
 

@@ -14,8 +14,8 @@ from agents.core.records import Mishap
 from launcher.cli import app
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.judging.report import measure
-from launcher.review.pages.page_style import STYLE
 from launcher.review.pages.run_page import RunPage
+from launcher.review.pages.templating import render
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment.named_rooms import Room
 from tests.agents.conftest import make_mission
@@ -90,7 +90,9 @@ def test_a_table_of_twelve_columns_fits_the_sheet(page: Page, tmp_path: Path) ->
     table = (
         f"<table><thead><tr><th></th>{heads}</tr></thead><tbody><tr><th>{'policy_' * 9}</th>{row}</tr></tbody></table>"
     )
-    page.set_content(f'<style>{STYLE}</style><main><section><div class="wide">{table}</div></section></main>')
+    page.set_content(
+        f'<style>{render("page.css")}</style><main><section><div class="wide">{table}</div></section></main>'
+    )
     (sheet,) = printed(page, tmp_path)
     assert all(cell.replace(" ", "") in sheet for cell in cells)
 

@@ -29,7 +29,7 @@ def test_each_storey_shows_its_own_peers_stairs_and_findings(more):
     )
     source = RunPage("house", MeasuredRun(mission, house(), trace, measure(trace, house())), True).write()
     assert {"stairs from ground to first", "first or ground", "lift"} <= set(WholePage(source).texts)
-    first, ground, *moments = re.findall(r"<h4>.*?</svg>", source)
+    first, ground, *moments = re.findall(r"<h4>.*?</svg>", source, re.DOTALL)
     assert all(text in first for text in ("Attic", "down to ground", "<title>the person")) and "robot1" not in first
     assert (
         all(text in ground for text in ("Hall", "up to first", "<title>robot1")) and "<title>the person" not in ground

@@ -121,7 +121,7 @@ def test_a_walk_that_cannot_tell_says_what_walk_would(office, tmp_path):
 
     assert "sensors.wifi" in tell(office.mission, replace(office.trace, measured=()))
     assert "rooms behind one and two walls" in tell(*announced(office, np.tile((6.0, 7.4), (150, 1))))
-    assert "Set <code>steps = true</code>" in "".join(write_survey(office.mission, office.environment, office.trace))
+    assert "Set `steps = true`" in write_survey(office.mission, office.environment, office.trace)
     with pytest.raises(ScenarioFault, match=r"was not written\. .* Set `steps = true`"):
         _save_learned(office, tmp_path / "building.toml")
     assert not (tmp_path / "building.toml").exists()

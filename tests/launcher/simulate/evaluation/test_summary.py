@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import csv
 import math
-import re
 from itertools import combinations
 from pathlib import Path
 
@@ -15,8 +14,7 @@ from msgspec import structs
 from scipy import stats
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.review.pages.map_sheet import MapSheet
-from launcher.review.pages.moment_picture import RADIUS, draw_moment
+from launcher.review.pages.moment_picture import RADIUS, picture_moment
 from launcher.simulate.evaluation.axes import read_size, read_walk
 from launcher.simulate.evaluation.hidden_agent import describe_searches
 from launcher.simulate.evaluation.losses import split_loss
@@ -104,7 +102,7 @@ def test_a_single_mission_without_a_break_makes_a_page_too() -> None:
     page = ReportPage([structs.replace(ONE, chain=1.0, breaks=(), moment=None)], {"hall": HALL}, "").write()
     assert "nan" not in " ".join(WholePage(page).texts)
     assert "The worst missions" not in page
-    assert "1 map, seed 0, in the whole simulation." in page
+    assert "1 map, seed 0, in the whole simulation." in " ".join(WholePage(page).texts)
     assert page.count(">share of the time in contact<") == 2
 
 
@@ -176,7 +174,7 @@ def test_all_time_without_a_chain_has_a_cause() -> None:
     late = structs.replace(ONE, chain=0.5, first_deployment_s=2.0, chain_made_s=10.0, breaks=breaks)
     assert split_loss([late]) == pytest.approx([8.0, 2.0, 1.0, 2.0, 1.0])
     page = ReportPage([late], {"hall": HALL}, "").write()
-    assert "<td>14.0 s</td><td class='first'>57 %</td><td>14 %</td><td>7 %</td><td>14 %</td><td>7 %</td>" in page
+    assert '<td>14.0 s</td><td class="first">57 %</td><td>14 %</td><td>7 %</td><td>14 %</td><td>7 %</td>' in page
     assert "missing for 14.0 s, 8.0 s of them before it was first made at 10.0 s" in page
     never = structs.replace(ONE, chain=0.0, chain_made_s=None, breaks=(), moment=None)
     assert split_loss([never]) == [30.0, 0.0, 0.0, 0.0, 0.0]
@@ -199,10 +197,9 @@ def test_a_search_that_fails_gives_lower_bounds_and_ranks_last() -> None:
 
 def test_nobody_covers_another_in_a_picture() -> None:
     crowd = MOMENT.places | {f"robot{number}": (1.0, 1.0) for number in range(1, 7)}
-    picture = draw_moment(HALL, structs.replace(MOMENT, places=crowd), BREAK.link)
-    discs = [(float(x), float(y)) for x, y in re.findall(r'cx="(.*?)" cy="(.*?)"', picture)]
+    ((sheet, _, shown),) = picture_moment(HALL, structs.replace(MOMENT, places=crowd), BREAK.link)
+    discs = [disc.point for disc in shown]
     assert len(discs) == 8
-    sheet = MapSheet(HALL, [*crowd.values(), *MOMENT.way])
     assert all(HALL.polygon.covers(shapely.Point(sheet.place(disc))) for disc in discs)
     assert min(math.dist(*pair) for pair in combinations(discs, 2)) > 2.0 * RADIUS - 0.2
 

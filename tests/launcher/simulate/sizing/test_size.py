@@ -79,7 +79,7 @@ def test_one_robot_loses_the_person_behind_the_second_bend_and_the_report_repeat
         assert not shapely.Polygon(ZIGZAG).covers(shapely.LineString([(1, 1), one["position"]]))
 
     page = Path("runs/size.html").read_text()
-    assert html.escape(last["headline"]) in page and 'class="floor"' in page
+    assert last["headline"] in html.unescape(page) and 'class="floor"' in page
     assert not re.search("<script|<i>.toml|<b>floor|https?:", page)
     command = shlex.split(html.unescape(re.findall("<pre>(.*?)</pre>", page)[-1]))
     assert command == ["sightline", "size", "<i>.toml", "--teams", "1x1,3x1"]
@@ -144,7 +144,7 @@ def test_a_team_below_the_aim_is_offered_only_if_that_may_be_chance(monkeypatch,
 def test_the_table_of_the_report_has_both_neighbours_and_the_team_that_survives(monkeypatch) -> None:
     def rows(*words: str) -> dict[str, str]:
         assert sightline("size", "<i>.toml", *words).exit_code == 0
-        (table,) = re.findall("<table class='teams'>.*?</table>", Path("runs/size.html").read_text(), re.DOTALL)
+        (table,) = re.findall('<table class="teams">.*?</table>', Path("runs/size.html").read_text(), re.DOTALL)
         return dict(re.findall("<th>([0-9][^<]*)</th><td[^>]*>([^<]*)", table))
 
     make_up_tours(monkeypatch, lambda robots, *_: 1.0 if robots > 1 else 0.8)
