@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
+import shapely
 from msgspec import structs
 from typer.testing import CliRunner
 
@@ -13,6 +15,7 @@ from launcher.cli import app
 from launcher.review.judging.conclusion import MeasuredRun
 from launcher.review.pages.break_cards import MOST_PICTURED
 from launcher.review.pages.run_page import RunPage
+from planning.environment.plan_doubts import PlanDoubt
 from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.made_traces import CORNER, Records, shown, tracks
 from tests.launcher.review.pages.made_runs import HOSTILE, a_mission, a_run, a_run_with_steps
@@ -92,3 +95,12 @@ def test_a_page_that_cannot_be_written_is_refused_first(tmp_path: Path) -> None:
         done = CliRunner().invoke(app, ["review", "no-such-run", "--report", str(tmp_path / page)])
         assert done.exit_code == 2
         assert says in " ".join(done.output.split())
+
+
+def test_a_run_on_hosts_tells_the_doubts_of_its_map_and_how_to_measure_links() -> None:
+    run = a_run(a_mission())
+    floor = CORNER.with_doubts([PlanDoubt("line", shapely.box(1, 1, 3, 1.1), 2.0)])
+    run = MeasuredRun(run.mission, floor, replace(run.trace, has_hosts=True), run.metrics)
+    text = " ".join(WholePage(RunPage("run", run, complete=True).write()).texts)
+    assert f"The map may differ from its plan: {floor.describe_doubts()[0].replace('`', '')}" in text
+    assert "For signal strengths, give each host sensors.wifi" in text

@@ -18,6 +18,7 @@ from tests.launcher.review.judging.two_storeys import FIRST, GROUND, at, estimat
 from tests.launcher.review.pages.made_runs import CART, way
 from tests.launcher.review.pages.whole_page import WholePage
 from tests.missions import make_mission
+from tests.stepped_estimates import KITLESS, LOST, with_track
 
 
 @pytest.mark.parametrize("more", [[], [(1.0, "base", Told(body=CART))]])
@@ -55,3 +56,15 @@ def test_a_grid_of_a_building_and_stairs_that_end_in_an_obstacle_are_refused(tmp
         blocked = structs.replace(CART, areas=(box("obstacle", 3.0, 1.0, 3.9, 3.0),))
         save_corrected_map(house(), blocked, tmp_path / "found.json")
     assert not [*tmp_path.iterdir()]
+
+
+def test_the_shown_storey_is_grey_while_the_track_is_lost():
+    mission = structs.replace(make_mission((2.5, 2.0), way(0.0), [], announces=False), steps=True)
+    found, lost = (with_track(one, structs.replace(one.track, storey="first"), ()) for one in (KITLESS, LOST))
+    told = [(float(at_s), "base", Told(body=lost if 4 <= at_s < 8 else found)) for at_s in range(10)]
+    trace = MissionTrace.of([*walks(base=(2.5, 2.0), agent=way), *told], mission, 10.0, space=house().space)
+    source = RunPage("house", MeasuredRun(mission, house(), trace, measure(trace, house())), True).write()
+
+    row = source.partition(">shown<")[2].partition("</div>")[0]
+    spans = re.findall(r'class="([^"]*)"[^>]* title="first, from ([\d.]+) s"', row)
+    assert spans == [("storey", "0.0"), ("storey unsure", "4.0"), ("storey", "8.0")]
