@@ -24,6 +24,10 @@ from planning.radio.radio_map import PLACE_M
 from planning.radio.radio_model import RadioModel
 from protocol.messages import MeasuredLink, Point
 
+MOST_READINGS: Final = 160
+"""Number of readings at which the book is emptied. The radio map learned from them is the prior for the next
+readings."""
+
 SILENT_REPORTS: Final = 2
 """A link counts as failed when each of its ends has reported no delivery this many times in a row. A peer that has died
 or restarted sends no such reports, so its silence is not mistaken for a failed link."""

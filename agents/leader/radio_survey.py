@@ -24,7 +24,7 @@ from agents.core.radio import Radio
 from agents.core.records import LogLine
 from agents.core.role import Compute, Effect, Event, Heard, JobDone, Publish, Record, Woken
 from agents.core.wording import describe_place
-from agents.leader.link_readings import ReadingBook
+from agents.leader.link_readings import MOST_READINGS, ReadingBook
 from planning.environment import Environment
 from planning.links.covered_floor import Strips, find_covered
 from planning.links.link_model import LinkModel
@@ -40,10 +40,6 @@ LEARNING: Final = "learning the radio"
 
 PERIOD_S: Final = 2.0
 """Time between two runs of the learning job."""
-
-MOST_READINGS: Final = 160
-"""Number of readings at which the book is emptied. The radio map learned from them is the prior for the next
-readings."""
 
 CHANGED_DB: Final = 1.5
 """Least change in the predicted loss of a measured link for which a new radio map is adopted. Each new radio map makes

@@ -7,8 +7,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from agents.leader.link_readings import ReadingBook
-from agents.leader.radio_survey import MOST_READINGS
+from agents.leader.link_readings import MOST_READINGS, ReadingBook
 from planning.environment import Environment
 from planning.environment.walls_crossed import walls_crossed
 from planning.links.radio_links import PLANNED

@@ -9,8 +9,7 @@ from typing import Final, Literal
 import numpy as np
 
 from agents.belief.links.known_radio import message_of
-from agents.leader.link_readings import ReadingBook
-from agents.leader.radio_survey import MOST_READINGS
+from agents.leader.link_readings import MOST_READINGS, ReadingBook
 from agents.mission import Mission
 from launcher.review.judging.figures.report_alarms import list_alarms
 from launcher.review.survey.link_histories import list_histories
