@@ -162,7 +162,7 @@ class Team(Life):
         self.allegiance.term = Term(epoch=1, leader="base", incarnation=0)
         collection = LatestReports(self.allegiance, "agent")
         told = brief(mission)
-        links = LinkModel.of(corner)
+        links = LinkModel(corner)
         body = BaseStation(
             told.team, told.rates, told.radio, lambda: links, lambda: (0, 0), self.orders, collection, 0.0
         )

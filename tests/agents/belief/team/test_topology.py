@@ -103,7 +103,7 @@ class Team:
 
     def _make_tree(self, mission: Mission, name: str) -> TeamTree:
         told = brief(mission)
-        links = LinkModel.of(CORNER)
+        links = LinkModel(CORNER)
         orders = self.orders[name]
         others = self.others[name]
         body = self.body if name == "robot1" else None
