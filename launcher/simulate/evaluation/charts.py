@@ -1,4 +1,4 @@
-"""The charts of the reports, which matplotlib draws as SVG elements in the colours of the page's theme."""
+"""The charts of an evaluation's page, which matplotlib draws as SVG elements in the page's colours."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import io
 import math
 import re
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Final, Literal, NamedTuple
+from typing import TYPE_CHECKING, Final, NamedTuple
 from xml.etree import ElementTree
 
 import numpy as np
@@ -56,6 +56,7 @@ def chart_missions(rows: Sequence[MissionRow]) -> Markup:
             shares = [one.chain for one in row.missions]
             mean = mean_of(shares)
             dots = draw_missions(axes, place, COLOURS[row.hue], shares, mean.value, mean.interval(least))
+            dots.set_zorder(3)  # the mean must not cover a tooltip
             dots.set_urls([printable(f"{name_mission(one)}: {100.0 * one.chain:.1f} %") for one in row.missions])
             if row.known_way is not None:
                 axes.plot(row.known_way, place, "k>", markersize=7, markerfacecolor="none")
@@ -63,7 +64,7 @@ def chart_missions(rows: Sequence[MissionRow]) -> Markup:
         axes.set_ylim(len(rows) - 0.5, -0.5)
 
     left_pt = max(LEFT_PT, *(round(12 * text_length(printable(row.label))) + 12 for row in rows))
-    return make_chart(draw, "Share of the time in contact, a dot for each mission", 22 * len(rows), left_pt)
+    return _make_chart(draw, "Share of the time in contact, a dot for each mission", 22 * len(rows), left_pt)
 
 
 def chart_curves(rows: Sequence[MissionRow]) -> Markup:
@@ -78,26 +79,21 @@ def chart_curves(rows: Sequence[MissionRow]) -> Markup:
         axes.set_yticks([0.0, 0.5, 1.0], ["0 %", "50 %", "100 %"])
         axes.set(ylabel="missions", ylim=(0.0, 1.0))
 
-    return make_chart(draw, "Share of missions that keep contact for at least a given share of the time", 150)
+    return _make_chart(draw, "Share of missions that keep contact for at least a given share of the time", 150)
 
 
 def _label_contact(axes: Axes, rows: Sequence[MissionRow]) -> float:
     """Make x the share of the time in contact, and return the least share that it shows."""
     least = math.floor(10.0 * min(0.9, *(one.chain for row in rows for one in row.missions))) / 10.0
     axes.set(xlim=(least, 1.0), xlabel="share of the time in contact")
-    tick_shares(axes, "x")
+    axes.locator_params(axis="x", nbins=7, steps=[1, 2, 5, 10])
+    axes.xaxis.set_major_formatter(lambda share, _: f"{100.0 * share:z.0f} %")
+    axes.tick_params(length=0, pad=6)
+    finish_panel(axes, "x")
     return least
 
 
-def tick_shares(axes: Axes, name: Literal["x", "y"]) -> None:
-    """Give an axis of shares from 0 to 1 its ticks in percent, and its grid."""
-    axes.locator_params(axis=name, nbins=7, steps=[1, 2, 5, 10])
-    (axes.xaxis if name == "x" else axes.yaxis).set_major_formatter(lambda share, _: f"{100.0 * share:z.0f} %")
-    axes.tick_params(length=0, pad=6)
-    finish_panel(axes, name)
-
-
-def make_chart(draw: Callable[[Axes], None], label: str, panel_pt: int, left_pt: int = LEFT_PT) -> Markup:
+def _make_chart(draw: Callable[[Axes], None], label: str, panel_pt: int, left_pt: int = LEFT_PT) -> Markup:
     """Return an SVG element with one panel, whose text is escaped. ``label`` names it for screen readers.
 
     The panel is ``panel_pt`` high, and has ``left_pt`` for its labels. The ``url`` of an artist becomes its tooltip.
@@ -105,7 +101,7 @@ def make_chart(draw: Callable[[Axes], None], label: str, panel_pt: int, left_pt:
     from matplotlib import rc_context
     from matplotlib.figure import Figure
 
-    width_pt = WIDTH_PT + max(0, left_pt - LEFT_PT)
+    width_pt = WIDTH_PT + left_pt - LEFT_PT
     height_pt = panel_pt + 44
     file = io.StringIO()
     with rc_context(STYLE):

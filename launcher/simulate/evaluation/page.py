@@ -13,6 +13,7 @@ from launcher.simulate.evaluation.hidden_agent import describe_searches
 from launcher.simulate.evaluation.plots import COLOURS
 from launcher.simulate.evaluation.summary import Mean, distinct
 from launcher.simulate.evaluation.thesis_section import ThesisSection
+from launcher.wording import counted
 
 if TYPE_CHECKING:
     from launcher.simulate.evaluation.outcomes import Outcome
@@ -63,7 +64,8 @@ class ReportPage:
 
     def name_teams(self) -> list[str]:
         """Return the heading of each team's column."""
-        return [f"{team} robots" if team.isdigit() else f"team {team}" for team in distinct(self.outcomes, "team")]
+        teams = distinct(self.outcomes, "team")
+        return [counted(int(team), "robot") if team.isdigit() else f"team {team}" for team in teams]
 
     def split_table(self, outcomes: Sequence[Outcome]) -> Iterator[tuple[str, list[str]]]:
         """Yield the title and maps of each part of a table: single maps, each group after its maps, and all maps."""

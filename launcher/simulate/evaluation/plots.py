@@ -109,7 +109,7 @@ def draw_missions(
     return dots
 
 
-def finish_panel(axes: Axes, grid: Literal["x", "y", "both"]) -> None:
+def finish_panel(axes: Axes, grid: Literal["x", "both"]) -> None:
     """Give a panel a pale grid, and leave it open at the top and on the right."""
     axes.grid(axis=grid, alpha=0.25, linewidth=0.6)
     axes.spines[["top", "right"]].set_visible(False)

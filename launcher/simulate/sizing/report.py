@@ -4,18 +4,13 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
-
-import numpy as np
 
 from agents.core.wording import describe_place
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.review.pages.templating import render
-from launcher.simulate.evaluation.charts import make_chart, tick_shares
 from launcher.simulate.evaluation.floor_picture import picture_floor, starts_of
-from launcher.simulate.evaluation.plots import COLOURS
 from launcher.simulate.sizing.assumptions import list_assumptions
 from launcher.simulate.sizing.contact import UNSEEN_S
 from launcher.simulate.sizing.reach import PASSED_M
@@ -25,8 +20,6 @@ from planning.map_files.text_file import split_level
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
-    from matplotlib.axes import Axes
-
     from launcher.simulate.sizing.answer import SizeAnswer, SpareTeam, TeamContact, TeamGain
     from launcher.simulate.sizing.search import SizeSearch
 
@@ -35,7 +28,6 @@ def write_report(search: SizeSearch, command: str) -> str:
     """The page on a search's present answer; ``command`` repeats that answer."""
     answer = search.answer
     reach = search.reach
-    label = "Share of the time in contact, by the number of robots"
     return render(
         "size.html",
         name=split_level(Path(search.opened.file))[0].name,
@@ -49,7 +41,7 @@ def write_report(search: SizeSearch, command: str) -> str:
         starts=starts_of(search.opened.scenario),
         beyond=reach.spots[(reach.robots == NO_CHAIN) | (reach.robots > answer.robots)],
         weak_places=[(place, describe_weak_place(place)) for place in answer.weak_places],
-        chart=make_chart(partial(_draw_sizes, answer), label, 162, left_pt=42),
+        chart=_span_chart(answer),
         unseen_s=UNSEEN_S,
         passed_m=PASSED_M,
         places=_tabulate_places(answer),
@@ -57,32 +49,17 @@ def write_report(search: SizeSearch, command: str) -> str:
     )
 
 
-def _draw_sizes(answer: SizeAnswer, axes: Axes) -> None:
-    """Draw contact over team size, a line for the aim, and steps for the share of the floor that chains reach."""
+def _span_chart(answer: SizeAnswer) -> tuple[range, int]:
+    """Return the team sizes that the chart shows, and its least share in percent."""
     teams = [team for team in answer.teams if not team.stalled]
-    reached = answer.rough.reached
-    shares = [answer.aim - 0.05] if teams else [0.0]
-    for team in teams:
-        tours = [tour.contact for tour in answer.tours if tour.robots == team.robots]
-        arms = [[abs(team.contact - end)] for end in (team.low, team.high)]
-        axes.errorbar(team.robots, team.contact, arms, fmt="o", color=COLOURS[0], capsize=4)
-        spread = 0.1 + 0.08 * (0.618 * np.arange(len(tours)) % 1.0)
-        axes.scatter(team.robots + spread, tours, s=16, color=COLOURS[0], alpha=0.45, linewidths=0)
-        shares += [team.low, *tours]
+    steps = len(answer.rough.reached)
+    if not teams:
+        return range(steps + 1), 0
+
     sizes = [team.robots for team in teams]
-    axes.plot(sizes, [team.contact for team in teams], color=COLOURS[0], linewidth=0.8)
-
-    least = max(0.0, math.floor(10.0 * min(shares)) / 10.0)
-    first = max(0, min(len(reached) - 2, sizes[0] - 1)) if sizes else 0
-    last = max([len(reached), *sizes])
-    steps = [max(least, answer.rough.reached_by(robots)) for robots in range(first, last + 1)]
-    axes.stairs(steps, np.arange(first - 0.5, last + 1), baseline=least, fill=True, color="grey", alpha=0.16)
-    axes.axhline(answer.aim, color="grey", linestyle="--")
-    axes.annotate("aim", (first - 0.5, answer.aim), (4, -12), textcoords="offset points")
-
-    axes.set(xlim=(first - 0.5, last + 0.5), ylim=(least, 1.0), xlabel="robots")
-    axes.locator_params(axis="x", nbins=28, steps=[1, 2, 10], integer=True)
-    tick_shares(axes, "y")
+    tours = (tour.contact for tour in answer.tours if tour.robots in sizes)
+    least = min(answer.aim - 0.05, *(team.low for team in teams), *tours)
+    return range(max(0, min(steps - 2, sizes[0] - 1)), max(steps, *sizes) + 1), max(0, 10 * math.floor(10.0 * least))
 
 
 def _tabulate_teams(answer: SizeAnswer) -> Iterator[tuple[int | str, Sequence[str]]]:
