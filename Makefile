@@ -123,7 +123,6 @@ fuzz: $(DEVELOPED)
 docs: $(DEVELOPED)
 	$(BIN)/python -m protocol.schemas docs/reference/messages
 	$(BIN)/python -m protocol.state_diagrams
-	$(BIN)/python -m agents.leader.planner.mode_reference docs/reference/policies.md
 	$(BIN)/python -m launcher.describe.scenario_file.reference docs/reference/scenario_keys.md
 	$(BIN)/python -m launcher.python_reference docs/reference/python.md
 

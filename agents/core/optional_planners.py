@@ -1,6 +1,6 @@
 """The names of the leader's planners and passes that a scenario can switch off, with ``without`` in ``[planning]``.
 
-:data:`agents.leader.planner.team_planner.STEPS` runs them. This module has only the names, so that reading a scenario
+:mod:`agents.leader.planner.team_planner` runs them. This module has only the names, so that reading a scenario
 imports no planner.
 """
 

@@ -27,6 +27,7 @@ from agents.leader.term import PACE_S, TermOfOffice
 from agents.policies.assignment import Assignment, describe_changes, rebuild
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
+from agents.policies.team_state import RUNGS
 from agents.robot.steering.held_ground import HeldGround
 from protocol.messages import MemberWay, OrderedMotion, Plan, Point, RobotTask, State
 
@@ -174,7 +175,7 @@ class SteeredTerm(TermOfOffice):
         (:mod:`agents.leader.planner.ladder`). Otherwise the timer decides whether enough has changed.
         """
         driving = any(state.mode != "arrived" for state in self._states.values())
-        is_open = self._latest is not self._plan or self._gap is not None or self._memory.rung is not None
+        is_open = self._latest is not self._plan or self._gap is not None or self._memory.progress.state in RUNGS
         return is_open or self._timer.has_changed(self._requests.tracker.glance(now_s), now_s, driving=driving)
 
     def ask_now(self, now_s: float) -> PlanRequest | None:

@@ -6,7 +6,7 @@ import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any, Literal
+from typing import Any
 
 from agents.belief.links.link_belief import LinkBelief
 from agents.belief.links.link_margins import Margins
@@ -17,31 +17,13 @@ from agents.belief.tracking.target import Target
 from agents.core.briefing import RobotTraits
 from agents.policies.assignment import Assignment, rebuild
 from agents.policies.onset import Onset
-from agents.policies.robot_modes import Mode, Transition
+from agents.policies.robot_modes import Mode
+from agents.policies.team_state import Progress
 from agents.policies.whereabouts import Aim
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
 from protocol.messages import Capsule, Gap, Offer, Plan, Point, RobotTask
-
-
-@dataclass(frozen=True)
-class Rung:
-    """The recovery step that a group of cut-off robots has reached (:mod:`agents.leader.planner.ladder`)."""
-
-    name: Literal["mending", "returning", "going_home", "failed"]
-    robot: str = ""
-    """The robot that drives back towards the base station."""
-    goal: Point | None = None
-    """The goal of the robot that drives back; metres, map frame."""
-    until_s: float = 0.0
-    """The mission time at which the next step follows."""
-    left_m: float = 0.0
-    """For robots that close a gap in the chain: the distance that remained to drive when they last made progress."""
-    is_second: bool = False
-    """Whether both ``mending`` and ``returning`` have now been tried. Either of them can come first."""
-    late: tuple[str, ...] = ()
-    """The robots that have not reached home in time."""
 
 
 @dataclass(frozen=True)
@@ -74,10 +56,8 @@ class PlanMemory:
     closing: Mapping[str, tuple[Mapping[str, Point], Point]] = field(default_factory=dict)
     """Person → the robots' goals that close the gap in the person's chain, and the position that the chain then reaches
     beyond the gap."""
-    rung: Rung | None = None
-    """The current step of the recovery ladder; None while the robots have good contact with the base station."""
-    keeps_links: bool = False
-    """Whether the leader's leash was active in the last plan. The robots then need not check their links themselves."""
+    progress: Progress = field(default_factory=Progress)
+    """The state of the partition."""
     contact_s: Mapping[str, float] = field(default_factory=dict)
     """Person → the last mission time at which a measured radio route led to them."""
     of_posts: object = None
@@ -87,8 +67,6 @@ class PlanMemory:
     """The mission time until which the robots take posts (:mod:`agents.leader.planner.who_plans`)."""
     held_s: float = math.inf
     """The mission time since which the leash has held the escort far from the person; inf if it does not."""
-    posts_why: Transition = Transition.POSTS_KEPT
-    """Why the robots take posts."""
     doors: tuple[DoorTimer, ...] = ()
     """The timer of each shut door."""
 

@@ -1,8 +1,8 @@
 """The modes of a robot as its leader sees them, with the labels and the timers of their transitions.
 
 A row gives the mode that follows from a condition, and the ``source`` and ``reason`` that the robot's task then has.
-:data:`agents.leader.planner.team_planner.STEPS` says which step of a plan tests each condition, and in which order.
-``make docs`` makes the manual's tables from that list and from this table.
+The planners and passes of :mod:`agents.leader.planner.team_planner` test the conditions. The state of a whole partition
+is in :mod:`agents.policies.team_state`.
 
 A team that cannot spare an escort takes posts that cover the floor. In this module, a route is one of radio links.
 """
@@ -94,7 +94,7 @@ class Row(NamedTuple):
     reason: str
     """The beginning of the task's ``reason``; empty if the plan supplies the whole text."""
     condition: str
-    """When the transition is taken, in words for the log and the manual."""
+    """When the transition is taken, in words for the log."""
 
 
 class Transition(Enum):

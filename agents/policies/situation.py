@@ -7,7 +7,6 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from agents.policies.request import PlanRequest
-from agents.policies.robot_modes import Transition
 from agents.policies.whereabouts import Whereabouts
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
@@ -125,8 +124,6 @@ class PlannedPosts(Posts):
     """Robot → name of each cost term → its cost of the chosen move. The recording shows them."""
     memory: object = None
     """Any state of the policy. The next request returns it as ``memory.of_policy``."""
-    why: Transition = Transition.POLICY_PLANS
-    """The transition of the robots that drive to these posts. The leader sets it."""
 
     @classmethod
     def of(

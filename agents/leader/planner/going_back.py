@@ -47,8 +47,11 @@ def send_back(robot: str, why: Transition, goal: Point, lost: str, naming: Namin
     return assign(robot, why, goal, whose, insists=True)
 
 
-def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point:
-    """The position to which a robot returns when its own route has failed; metres, map frame."""
+def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str, *, has_mended: bool = False) -> Point:
+    """The position to which a robot returns when its own route has failed; metres, map frame.
+
+    ``has_mended`` says that the robot has tried in vain to close the gap.
+    """
     position = request.onset.places[robot]
     base = roadmap.team.base_position
     kind = roadmap.fleet[robot]
@@ -59,8 +62,7 @@ def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str) -> Point
     # If this robot has a link to a person who has lost contact, the relays go back too, so its old position is good.
     # Once mending has failed as well, no relay has come back, and the one that served that position may be dead.
     has_person = any(request.margins.of(robot).get(name, -math.inf) >= FAILING_DB for name in _list_lost(request))
-    has_mended = is_cut_off and request.memory.rung is not None
-    trusts_relays = has_person and not has_mended
+    trusts_relays = has_person and not (is_cut_off and has_mended)
     if not trusts_relays and drive_m(kind, goal, base, ()) > drive_m(kind, position, base, ()) + BEYOND_M:
         goal = position
 

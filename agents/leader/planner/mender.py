@@ -36,7 +36,7 @@ from agents.belief.links.link_margins import FAILING_DB, GOOD_DB
 from agents.belief.tracking.target import Target
 from agents.core.briefing import Team
 from agents.leader.planner.gap_stops import AT_POST_M, GapChain, GapStops
-from agents.leader.planner.tasks import choose_escort, count_escorts, follow, locate, send
+from agents.leader.planner.tasks import count_escorts, follow, line_up, locate, send
 from agents.leader.planner.unblocking import find_task_swaps
 from agents.policies.assignment import Assignment, assign
 from agents.policies.request import PlanRequest
@@ -102,9 +102,12 @@ class _Side(NamedTuple):
 
 
 def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> Mending | None:
-    """The tasks of the robots at the given positions; None if there is no gap that could be closed."""
+    """The tasks of the robots at the given positions; None if there is no gap that could be closed.
+
+    The request must have an unheard voter.
+    """
     heard = {name: position for name, position in robots.items() if name not in request.unheard}
-    return _Mender(roadmap, request, heard).mend() if request.unheard else None
+    return _Mender(roadmap, request, heard).mend()
 
 
 def close_gap(robot: str, post: Point, *, insists: bool) -> Assignment:
@@ -256,10 +259,10 @@ class _Mender:
 
     def _send_escort(self, person: Target, robots: Sequence[str]) -> Point | None:
         """Let one of ``robots`` follow a person. Returns the position of that robot; None if no robot can follow."""
-        if (task := choose_escort(person, robots, self._request, self._roadmap)) is None:
+        if not (file := line_up(self._roadmap, self._request, person, robots, robots, self._robots)):
             return None
-        self._escorts[task.robot] = task
-        return self._free.pop(task.robot)
+        self._escorts[file[0].robot] = file[0]
+        return self._free.pop(file[0].robot)
 
     def _list_stops(self, anchors: Sequence[Point]) -> GapStops:
         """The candidate positions of this plan. ``anchors`` are where the chains of this side's persons begin."""

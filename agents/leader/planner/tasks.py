@@ -21,12 +21,12 @@ from agents.core.naming import PERSONS, Naming
 from agents.core.wording import AS_SPARE
 from agents.leader.drives.detours import Blocked, find_detours
 from agents.leader.planner.gap_stops import AT_POST_M
-from agents.policies.assignment import Assignment, assign, rebuild
+from agents.policies.assignment import Assignment, assign
 from agents.policies.fleet import KEEPS_UP, Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import Transition
-from protocol.messages import Plan, Point, RobotTask
+from protocol.messages import Plan, Point
 
 NEAR_M: Final = 4.0
 """A spare follows a person if the path from its goal to the person is shorter than this distance."""
@@ -46,29 +46,49 @@ RANK_HYSTERESIS_M: Final = 0.6
 
 
 def make_tasks(
-    plan: Plan,
+    roadmap: Roadmap,
     request: PlanRequest,
-    fleet: Fleet,
-    speeds_m_s: Mapping[str, float],
+    plan: Plan,
     sent: Collection[str],
     attended: Collection[str],
-    source: Transition | str = Transition.POLICY_PLANS,
-    naming: Naming = PERSONS,
-    most_escorts: int | None = None,
+    why: Transition,
 ) -> tuple[Assignment, ...]:
     """The task of each robot of a plan, by falling right of way.
 
     Args:
-        plan: has a goal for each robot that takes part.
+        roadmap: has the kinds of the robots.
         request: the request that the plan answers.
-        fleet: the kinds of the robots.
-        speeds_m_s: the greatest speed of each person.
+        plan: has a goal for each robot that takes part.
         sent: the robots that operators, or empty batteries, have sent somewhere.
-        attended: the persons beside whom the policy posts robots itself.
-        source: the transition of the robots that simply drive to their goals, or the name of their planner.
-        naming: how the reasons of the tasks refer to the persons.
-        most_escorts: the greatest number of robots that follow one person; None: any number.
+        attended: the persons beside whom the planner posts robots itself.
+        why: the transition of the robots that simply drive to their goals.
     """
+    goals = {one.robot: one.position for one in plan.placements}
+    escorts = _choose_escorts(roadmap, request, plan, sent, attended)
+
+    places = request.onset.places
+    if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > AT_POST_M for one in plan.relays):
+        # The policy has planned without the robots that are to charge, so they stay until the new chain stands.
+        goals |= {name: places[name] for name in sent if name in request.homeward}
+
+    others = (
+        send(name, goal, request)
+        if name in sent or name in request.homeward
+        else assign(name, why, goal, _explain(name, plan, roadmap.team.naming))
+        for name, goal in goals.items()
+        if name not in escorts
+    )
+
+    # The plan lists relays from the base station outward. Those farther out have less time, so they get right of way.
+    relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))
+    return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
+
+
+def _choose_escorts(
+    roadmap: Roadmap, request: PlanRequest, plan: Plan, sent: Collection[str], attended: Collection[str]
+) -> dict[str, Assignment]:
+    """The task of each robot that follows a person, instead of driving to its goal in the plan."""
+    relays = {one.robot for one in plan.relays}
     goals = {one.robot: one.position for one in plan.placements}
     escorts: dict[str, Assignment] = {}
 
@@ -82,36 +102,15 @@ def make_tasks(
         needed |= {one.robot for one in own.relays}
         if target.is_meeting_place or (own.why is not None and own.why.searches) or target.position is None:
             continue
-        if not _needs_escort(target, request) or target.name in attended:
+        if target.name in attended:
             continue
         if not target.ranged_by and any(one.may_escort == target.name for one in request.unheard.values()):
-            busy |= {one.robot for one in plan.relays}  # a relay that left its post would only be cut off too
-        able = [
-            placement.robot
-            for placement in own.placements
-            if placement.robot not in busy
-            and _can_follow(placement.robot, target, speeds_m_s[target.name], request, fleet)
-        ]
-        relays = {one.robot for one in plan.relays}
-        file = _line_up(target, able, relays, goals, request, fleet, naming)
-        escorts |= {one.robot: one for one in file[:most_escorts]}
+            busy |= relays  # a relay that left its post would only be cut off too
 
-    places = request.onset.places
-    if any(one.robot not in escorts and math.dist(places[one.robot], one.position) > AT_POST_M for one in plan.relays):
-        # The policy has planned without the robots that are to charge, so they stay until the new chain stands.
-        goals |= {name: places[name] for name in sent if name in request.homeward}
-
-    others = (
-        send(name, goal, request)
-        if name in sent or name in request.homeward
-        else _deploy(name, goal, source, _explain(name, plan, naming))
-        for name, goal in goals.items()
-        if name not in escorts
-    )
-
-    # The plan lists relays from the base station outward. Those farther out have less time, so they get right of way.
-    relays_last = sorted(others, key=lambda one: (one.insists, one.robot in {relay.robot for relay in plan.relays}))
-    return (*sorted(escorts.values(), key=lambda one: one.behind), *reversed(relays_last))
+        free = [one.robot for one in own.placements if one.robot not in busy]
+        file = line_up(roadmap, request, target, free, relays, goals)
+        escorts |= {one.robot: one for one in file[: count_escorts(roadmap)]}
+    return escorts
 
 
 def count_escorts(roadmap: Roadmap) -> int | None:
@@ -152,40 +151,15 @@ def close_files(tasks: Sequence[Assignment], naming: Naming = PERSONS) -> tuple[
     )
 
 
-def name_member(name: str, naming: Naming = PERSONS) -> str:
-    """The name by which the reason of a task refers to a member of the team."""
-    return naming.call(name)
-
-
-def _deploy(robot: str, goal: Point, source: Transition | str, reason: str) -> Assignment:
-    if isinstance(source, str):
-        return rebuild(RobotTask(robot=robot, goal=goal, source=source, reason=reason), 0.0)
-    return assign(robot, source, goal, reason)
-
-
 def _explain(robot: str, plan: Plan, naming: Naming) -> str:
     """The reason for a robot's goal, as operators read it."""
     if served := [far for near, far in plan.edges if near == robot]:
-        return f"relays to {name_member(served[0], naming)}"
+        return f"relays to {naming.call(served[0])}"
     if robot in plan.second:
         return "holds the second chain"
     if plan.why is not None and plan.why.searches:
         return f"looks for {naming.the}"
     return "extends the chain" if any(one.robot == robot for one in plan.relays) else f"gets ready {AS_SPARE}"
-
-
-def choose_escort(target: Target, robots: Collection[str], request: PlanRequest, roadmap: Roadmap) -> Assignment | None:
-    """The task of the robot among ``robots`` that is to escort a person; None if no robot can, or none is needed."""
-    if not roadmap.runs("escort"):
-        return None
-
-    speed_m_s = roadmap.team.persons[target.name].speed_m_s
-    fleet = roadmap.fleet
-    places = request.onset.places
-    able = [
-        one for one in robots if _needs_escort(target, request) and _can_follow(one, target, speed_m_s, request, fleet)
-    ]
-    return next(iter(_line_up(target, able, able, places, request, fleet, roadmap.team.naming)), None)
 
 
 def _needs_escort(target: Target, request: PlanRequest) -> bool:
@@ -214,20 +188,25 @@ def drive_m(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> flo
     return geodesics.length(geodesics.nearest(start), geodesics.nearest(goal))
 
 
-def _line_up(
+def line_up(
+    roadmap: Roadmap,
+    request: PlanRequest,
     target: Target,
-    robots: list[str],
+    robots: Collection[str],
     relays: Collection[str],
     goals: Mapping[str, Point],
-    request: PlanRequest,
-    fleet: Fleet,
-    naming: Naming,
 ) -> list[Assignment]:
-    """The tasks of the robots that escort a person, the nearest first.
+    """The tasks of the robots that escort a person, the nearest first; empty if the person needs no escort.
 
-    The nearest of ``robots`` always escorts. Each further robot escorts if it is not a relay, and its goal is near the
-    person.
+    Every planner gets its escorts here. The nearest of ``robots`` that can follow always escorts. Each further robot
+    escorts if it is not a relay, and its goal is near the person.
     """
+    if not (roadmap.runs("escort") and _needs_escort(target, request)):
+        return []
+
+    fleet = roadmap.fleet
+    speed_m_s = roadmap.team.persons[target.name].speed_m_s
+    able = [name for name in robots if _can_follow(name, target, speed_m_s, request, fleet)]
     person = locate(target)
     before = {one.robot: one.behind for one in request.tasks if one.escorts == target.name}
 
@@ -236,11 +215,11 @@ def _line_up(
 
     file: list[Assignment] = []
     for name in sorted(
-        robots,
+        able,
         key=lambda one: away_m(one, request.onset.places[one]) + RANK_HYSTERESIS_M * before.get(one, len(before)),
     ):
         if not file or (name not in relays and away_m(name, goals[name]) < NEAR_M + FILE_M * len(file)):
-            file.append(follow(name, goals[name], target.name, len(file), naming))
+            file.append(follow(name, goals[name], target.name, len(file), roadmap.team.naming))
     return file
 
 

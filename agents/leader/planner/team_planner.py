@@ -1,10 +1,8 @@
 """The leader's planning job: where every robot should stand, and how it gets there.
 
-The job runs in the background, and goes through the list :data:`STEPS`. The first *planner* in that list that has goals
-gives them to all robots. Each *pass* after the planners then changes these goals or the tasks. A scenario can switch
-off the steps that overrule the policy (:mod:`agents.core.optional_planners`).
-
-The first paragraph of each step's docstring is published in the manual (:mod:`agents.leader.planner.mode_reference`).
+The job runs in the background. The partition's state selects one *planner*, which gives goals to all robots
+(:mod:`agents.leader.planner.who_plans`). Each *pass* then changes these goals or the tasks. A scenario can switch off
+the planners and passes that overrule the policy (:mod:`agents.core.optional_planners`).
 """
 
 from __future__ import annotations
@@ -13,7 +11,7 @@ import math
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
-from typing import Any, ClassVar, Final, NamedTuple
+from typing import Final, TypeAlias
 
 import numpy as np
 import shapely
@@ -28,29 +26,23 @@ from agents.leader.drives.detours import find_path
 from agents.leader.planner.door_check import DoorCheck
 from agents.leader.planner.expectation import expect_whereabouts
 from agents.leader.planner.going_back import go_back
-from agents.leader.planner.ladder import climb, keep_rung
 from agents.leader.planner.leash import hold_on_leash
-from agents.leader.planner.mender import Mending, finish_closing, mend
+from agents.leader.planner.mender import finish_closing
 from agents.leader.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leader.planner.result import PlanResult, last_relay, with_sent_robots
-from agents.leader.planner.tasks import close_files, count_escorts, make_tasks, send
+from agents.leader.planner.tasks import close_files, make_tasks, send
 from agents.leader.planner.unblocking import hand_over_posts, swap_posts
-from agents.leader.planner.who_plans import (
-    are_posts_due,
-    is_long_missed,
-    is_mending_due,
-    is_search_due,
-    note_need_of_posts,
-)
+from agents.leader.planner.who_plans import Choice, choose_planner, is_long_missed
 from agents.policies.assignment import Assignment, date_modes
 from agents.policies.checked_posts import ask_policy
 from agents.policies.loading import policy_of
 from agents.policies.policy import Policy, build_policy
-from agents.policies.request import PlanRequest, Rung
+from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.policies.robot_modes import Transition
+from agents.policies.robot_modes import Mode
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Situation
+from agents.policies.team_state import TeamState
 from planning.arrays import Floats
 from planning.paths.reach_in_sight import time_in_sight
 from protocol.messages import Plan, Point, RobotTask
@@ -59,189 +51,87 @@ LONGEST_SIGHT_S: Final = 60.0
 """Upper limit of the reported time for which the last relay is sure to keep seeing the person."""
 
 NO_PLAN: Final = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
-"""The empty plan. It is a placeholder until a planner has given goals."""
+"""The empty plan. It stands for the previous plan if a gap opens before the first."""
 
 
 @dataclass(frozen=True, eq=False)
 class Draft:
-    """An unfinished plan, which each step hands to the next."""
+    """An unfinished plan, which each pass hands to the next."""
 
     situation: Situation
     """The robots that planners may place, and the request."""
     sent: Mapping[str, Point]
     """The goals of the robots that an operator or a low battery has sent somewhere."""
-    rung: Rung | None
-    """The state of the ladder."""
+    choice: Choice
+    """Who has given the goals."""
     result: PlanResult
     """The result as it stands."""
-    has_goals: bool = False
-    """Whether a planner has given the goals, so that no further planner is asked."""
     posts: PlannedPosts | None = None
-    """The result of the planner that has given the goals. None for the ladder and the mender, which give whole
-    tasks."""
-    escorted: Collection[str] = ()
-    """The persons who may get escorts."""
+    """The planner's goals. None for the ladder and the mender, which give whole tasks."""
 
     @property
     def request(self) -> PlanRequest:
         """The request that the plan answers."""
         return self.situation.plan_request
 
+    @property
+    def has_posts(self) -> bool:
+        """Whether the planner ``posts`` has given the goals."""
+        return self.posts is not None and self.choice.why.row.mode is Mode.AT_POST
+
     def with_tasks(self, tasks: tuple[Assignment, ...]) -> Draft:
         """The draft with other tasks."""
         return replace(self, result=replace(self.result, tasks=tasks))
 
 
-def climb_ladder(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Leads robots that do not hear the base station back to it. This step tries the mender first."""
-    if planner.roadmap.team.base not in draft.request.unheard:
-        return draft
-
-    mending, rung = climb(planner.roadmap, draft.request, draft.situation.robots)
-    return _take_mending(replace(draft, rung=rung), mending)
-
-
-def mend_gap(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Closes a gap between the robots that are heard and the others."""
-    if not is_mending_due(planner.roadmap, draft.request):
-        return draft
-    return _take_mending(draft, mend(planner.roadmap, draft.request, draft.situation.robots))
-
-
-def search_person(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Searches for a person who is lost. For a crew, the policy does that."""
-    request = draft.request
-    if not (draft.situation.robots and is_search_due(planner.roadmap, request)):
-        return draft
-
-    keeps_relays = request.has_contact or not is_long_missed(planner.roadmap, request)
-    posts = planner.site.search(draft.situation, keeps_relays=keeps_relays)
-    return _take_posts(planner, draft, replace(posts, why=Transition.PERSON_LOST))
-
-
-def take_posts(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Gives posts to a team that cannot spare an escort. This step replaces only the default policy."""
-    if not (draft.situation.robots and are_posts_due(planner.roadmap, draft.request)):
-        return draft
-
-    posts = planner.covering.plan(draft.situation)
-    why = draft.request.memory.posts_why
-    return _take_posts(planner, draft, replace(posts, why=why), of_posts=posts.memory)
-
-
-def follow_policy(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Asks the policy for the goals."""
-    moves_kept_goals = planner.roadmap.runs("swap")
-    posts = ask_policy(planner.policy, planner.site, draft.situation, moves_kept_goals=moves_kept_goals)
-    return _take_posts(planner, draft, replace(posts, why=Transition.POLICY_PLANS), of_policy=posts.memory)
-
-
 def swap_goals(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Swaps the goals of robots that cannot pass each other, and hands over a goal that its robot cannot reach."""
-    if draft.posts is None:
-        return draft
-
+    """Swap the goals of robots that cannot pass each other, and hand over a goal that its robot cannot reach."""
     fleet = planner.roadmap.fleet
     plan = hand_over_posts(draft.result.plan, draft.request, fleet)
     plan = swap_posts(plan, draft.request, fleet)
     return replace(draft, result=replace(draft.result, plan=plan))
 
 
-def call_escorts(_: TeamPlanner, draft: Draft) -> Draft:
-    """Marks each person whom the policy does not attend to, so that the next step lets the nearest robots follow."""
-    if draft.posts is None:
-        return draft
-
-    persons = {one.name for one in draft.request.targets}
-    return replace(draft, escorted=persons.difference(draft.posts.attended))
-
-
-def obey_orders(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Makes the tasks. No step redirects or holds a robot that an operator or an overdue battery has sent."""
-    request = draft.request
-    if draft.posts is None:
-        ordered = (send(name, goal, request) for name, goal in draft.sent.items())
-        return draft.with_tasks((*draft.result.tasks, *ordered))
-
-    team = planner.roadmap.team
+def give_tasks(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Make the tasks, with escorts. No pass redirects a robot that an operator or an overdue battery has sent."""
+    assert draft.posts is not None
     plan = with_sent_robots(draft.result.plan, draft.sent)
-    speeds_m_s = {name: one.speed_m_s for name, one in team.persons.items()}
-    attended = team.persons.keys() - draft.escorted
-    why = draft.posts.why
-    most = count_escorts(planner.roadmap)
-    tasks = make_tasks(plan, request, planner.roadmap.fleet, speeds_m_s, draft.sent, attended, why, team.naming, most)
+    tasks = make_tasks(planner.roadmap, draft.request, plan, draft.sent, draft.posts.attended, draft.choice.why)
     return replace(draft, result=replace(draft.result, plan=plan, tasks=tasks))
 
 
 def check_door(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Sends a spare of the default policy to check a shut door. A robot that goes to charge is not sent."""
-    if draft.posts is None or is_search_due(planner.roadmap, draft.request):
+    """Send a spare of the default policy to check a shut door. A robot that goes to charge is not sent."""
+    if draft.choice.state is TeamState.SEARCHING:
         return draft
     return replace(draft, result=planner.door_check.send_spare(draft.request, draft.result))
 
 
 def return_to_route(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Sends the robots of a failed radio route back. A robot that goes to charge is not sent back."""
-    if not _are_links_checked(planner.roadmap, draft):
-        return draft
+    """Send the robots of a failed radio route back. A robot that goes to charge is not sent back."""
     return draft.with_tasks(go_back(planner.roadmap, draft.request, draft.result.tasks))
 
 
 def hold_back(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Holds a robot before it loses a link. A returning robot is never held, but a robot with a low battery may be."""
-    if not _are_links_checked(planner.roadmap, draft):
-        return draft
-
-    result = draft.result
-    relays = [one.robot for one in result.plan.relays]
-    covered = list_covered(draft.request, result.memory.of_posts if _has_posts(draft) else None)
-    return draft.with_tasks(hold_on_leash(planner.roadmap, draft.request, result.tasks, relays, *covered))
+    """Hold a robot before it loses a link. A returning robot is never held, but a robot with a low battery may be."""
+    relays = [one.robot for one in draft.result.plan.relays]
+    covered = list_covered(draft.request, draft.posts.memory if draft.posts and draft.has_posts else None)
+    return draft.with_tasks(hold_on_leash(planner.roadmap, draft.request, draft.result.tasks, relays, *covered))
 
 
-def finish_mending(planner: TeamPlanner, draft: Draft) -> Draft:
-    """Lets a robot that has closed a gap drive on until its radio route is good, unless the robot goes to charge."""
-    if not _are_links_checked(planner.roadmap, draft):
-        return draft
+def finish_mending(_: TeamPlanner, draft: Draft) -> Draft:
+    """Let a robot that has closed a gap drive on until its radio route is good, unless the robot goes to charge."""
     return draft.with_tasks(finish_closing(draft.request, draft.result.tasks))
 
 
-class Step(NamedTuple):
-    """One planner or pass of the leader."""
+Passes: TypeAlias = Mapping[str, Callable[["TeamPlanner", Draft], Draft]]
+"""Passes in the order in which they run. The scenario key ``without`` switches a pass off by its name."""
 
-    name: str
-    """The name by which the scenario key ``without`` switches the step off, if it is an optional planner."""
-    run: Callable[[TeamPlanner, Draft], Draft]
-    """The function of the step. It returns the draft unchanged if the step has nothing to do."""
-    transitions: tuple[Transition, ...] = ()
-    """The transitions that the step decides on."""
-    is_planner: bool = False
-    """Whether the step gives the goals of all robots, and so is skipped once they have goals."""
+GOAL_PASSES: Final[Passes] = {"swap": swap_goals, "tasks": give_tasks, "door": check_door}
+"""The passes that turn a planner's goals into tasks."""
 
-
-_LADDER: Final = (
-    Transition.MENDING_STALLED,
-    Transition.RETURN_FAILED,
-    Transition.TEAMMATE_RETURNS,
-    Transition.BASE_FAILED,
-)
-_POSTS: Final = (Transition.POSTS_KEPT, Transition.ESCORT_HELD, Transition.NO_SPARE_ESCORT)
-_ORDERS: Final = (Transition.ORDERED, Transition.BATTERY_OVERDUE, Transition.BATTERY_LOW)
-
-STEPS: Final = (
-    Step("ladder", climb_ladder, _LADDER, is_planner=True),
-    Step("mender", mend_gap, (Transition.GAP_OPEN, Transition.GAP_LEFT), is_planner=True),
-    Step("search", search_person, (Transition.PERSON_LOST,), is_planner=True),
-    Step("posts", take_posts, _POSTS, is_planner=True),
-    Step("policy", follow_policy, (Transition.POLICY_PLANS,), is_planner=True),
-    Step("swap", swap_goals),
-    Step("escort", call_escorts, (Transition.PERSON_NEAR,)),
-    Step("orders", obey_orders, _ORDERS),
-    Step("door", check_door, (Transition.DOOR_SHUT,)),
-    Step("return", return_to_route, (Transition.ROUTE_FAILED,)),
-    Step("leash", hold_back, (Transition.LINK_AT_RISK,)),
-    Step("mender", finish_mending, (Transition.GAP_UNFINISHED,)),
-)
-"""The steps of a plan, in the order in which they run."""
+LINK_PASSES: Final[Passes] = {"return": return_to_route, "leash": hold_back, "mender": finish_mending}
+"""The passes that keep the links."""
 
 
 class TeamPlanner:
@@ -253,8 +143,6 @@ class TeamPlanner:
     Args:
         roadmap: the tables of that world.
     """
-
-    steps: ClassVar[Sequence[Step]] = STEPS
 
     def __init__(self, roadmap: Roadmap) -> None:
         self.roadmap = roadmap
@@ -285,17 +173,50 @@ class TeamPlanner:
         The plan leaves out robots that claim to be where no robot can be. The result names them.
         """
         request, left_out, hemmed_in = self._make_plausible(request)
-        situation, sent = self._situate(self._look(request))
-        draft = Draft(situation, sent, keep_rung(request), PlanResult(NO_PLAN, None))
+        draft = self._give_goals(*self._situate(self._look(request)))
 
-        for step in self.steps:
-            if self.roadmap.runs(step.name) and not (step.is_planner and draft.has_goals):
-                draft = step.run(self, draft)
+        for name, run in self._list_passes(draft).items():
+            if self.roadmap.runs(name):
+                draft = run(self, draft)
 
         return replace(self._conclude(draft), left_out=left_out, hemmed_in=hemmed_in)
 
+    def _give_goals(self, situation: Situation, sent: Mapping[str, Point]) -> Draft:
+        """The draft with the goals of the planner that the partition's state selects."""
+        roadmap = self.roadmap
+        request = situation.plan_request
+        choice = choose_planner(roadmap, self.covering, request, situation.robots)
+        if choice.mending is not None:  # the ladder and the mender keep the previous plan
+            tasks, gap, closing = choice.mending
+            tasks += tuple(send(name, goal, request) for name, goal in sent.items())
+            memory = replace(choice.memory, closing=closing)
+            result = PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=tasks, gap=gap)
+            return Draft(situation, sent, choice, result)
+
+        memory = replace(choice.memory, closing={}, of_policy=None)
+        if choice.why.row.mode is Mode.SEARCHING:
+            keeps_relays = request.has_contact or not is_long_missed(roadmap, request)
+            posts = self.site.search(situation, keeps_relays=keeps_relays)
+        elif choice.why.row.mode is Mode.AT_POST:
+            posts = self.covering.plan(situation)
+            memory = replace(memory, of_posts=posts.memory)
+        else:
+            posts = ask_policy(self.policy, self.site, situation, moves_kept_goals=roadmap.runs("swap"))
+            memory = replace(memory, of_policy=posts.memory)
+
+        plan = posts.plan
+        in_sight_s = min(_time_in_sight(roadmap, plan.for_person(one.name), request, one) for one in request.targets)
+        plan = _without_last_link(plan, request)
+        result = PlanResult(plan, None, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
+        return Draft(situation, sent, choice, result, posts)
+
+    def _list_passes(self, draft: Draft) -> Passes:
+        goal_passes = {} if draft.posts is None else GOAL_PASSES
+        link_passes = LINK_PASSES if _are_links_checked(self.roadmap, draft) else {}
+        return {**goal_passes, **link_passes}
+
     def _conclude(self, draft: Draft) -> PlanResult:
-        """The result of a draft that has passed all steps. Each task says whether its robot ignores links."""
+        """The result of a draft that has been through all passes. Each task says whether its robot ignores links."""
         request = draft.request
         tasks = draft.result.tasks
         if _are_links_checked(self.roadmap, draft):
@@ -309,8 +230,7 @@ class TeamPlanner:
             tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
 
         tasks = date_modes(tasks, request.assignments, request.time_s)
-        memory = replace(draft.result.memory, rung=draft.rung, keeps_links=keeps_links)
-        return replace(draft.result, tasks=tasks, paths=self._find_paths(tasks, request), memory=memory)
+        return replace(draft.result, tasks=tasks, paths=self._find_paths(tasks, request))
 
     def situation_of(self, request: PlanRequest) -> Situation:
         """What :meth:`plan` would tell the policy."""
@@ -368,8 +288,6 @@ class TeamPlanner:
         whereabouts = partial(expect_whereabouts, self.roadmap, request)
         notes = request.memory.notes
         space = self.site.space
-        if robots and self.roadmap.has_default_policy and self.roadmap.runs("posts"):
-            request = replace(request, memory=note_need_of_posts(self.covering, request, robots))
         situation = Situation(
             whereabouts,
             robots,
@@ -397,43 +315,13 @@ class TeamPlanner:
         return paths
 
 
-def _take_mending(draft: Draft, mending: Mending | None) -> Draft:
-    """The draft with the tasks that close a gap, if there are any. The draft then keeps the previous plan."""
-    if mending is None:
-        return draft
-
-    request = draft.request
-    memory = replace(request.memory, closing=mending.closing)
-    result = PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=mending.tasks, gap=mending.gap)
-    return replace(draft, result=result, has_goals=True)
-
-
-def _take_posts(planner: TeamPlanner, draft: Draft, posts: PlannedPosts, **remembered: Any) -> Draft:
-    """The draft with a planner's goals. ``remembered`` has the fields of the memory that this planner hands on."""
-    request = draft.request
-    memory = replace(request.memory, closing={}, of_policy=None)
-    memory = replace(memory, **remembered)
-    in_sight_s = min(
-        _time_in_sight(planner.roadmap, posts.plan.for_person(one.name), request, one) for one in request.targets
-    )
-
-    plan = _without_last_link(posts.plan, request)
-    result = PlanResult(plan, None, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
-    return replace(draft, result=result, has_goals=True, posts=posts)
-
-
-def _has_posts(draft: Draft) -> bool:
-    """Whether the step ``posts`` has given the goals."""
-    return draft.posts is not None and draft.posts.why in _POSTS
-
-
 def _are_links_checked(roadmap: Roadmap, draft: Draft) -> bool:
     """Whether the passes that keep links apply. They apply only while the base station is heard.
 
-    With radio links, every plan is checked. With links by sight, only the goals of the step ``posts`` are checked.
+    With radio links, every plan is checked. With links by sight, only the goals of the planner ``posts`` are checked.
     """
     request = draft.request
-    return roadmap.team.base not in request.unheard and (request.links.radio is not None or _has_posts(draft))
+    return roadmap.team.base not in request.unheard and (request.links.radio is not None or draft.has_posts)
 
 
 def _time_in_sight(roadmap: Roadmap, plan: Plan, request: PlanRequest, target: Target) -> float:

@@ -8,7 +8,7 @@ from functools import cached_property
 
 from agents.leader.planner.plausibility import PlausibleRequest, make_plausible
 from agents.leader.planner.result import Option, PlanResult, last_relay, with_sent_robots
-from agents.leader.planner.team_planner import STEPS, Draft, Step, TeamPlanner
+from agents.leader.planner.team_planner import Draft, Passes, TeamPlanner
 from agents.policies.request import PlanRequest
 from agents.policies.situation import Situation
 from agents.thesis.stages.certificate_judge import certificate_judge
@@ -20,10 +20,7 @@ from protocol.messages import Plan, Point
 
 def plan_motion(planner: TeamPlanner, draft: Draft) -> Draft:
     """Add the certified motion to the goals. That motion keeps the links, so no other pass is needed."""
-    assert isinstance(planner, StagedPlanner)
-    if draft.posts is None:
-        return draft
-
+    assert isinstance(planner, StagedPlanner) and draft.posts is not None
     goals = draft.result
     base = planner.site.base
     result = _plan_stages(planner.motions, base, draft.situation, goals.plan, draft.sent, draft.posts.short_moves)
@@ -36,8 +33,6 @@ class StagedPlanner(TeamPlanner):
     The planner leaves out robots that touch something and have no room to move away.
     """
 
-    steps = (*(one for one in STEPS if one.is_planner), Step("motion", plan_motion))
-
     @cached_property
     def motions(self) -> MotionPlanner:
         """The planner of certified motions."""
@@ -48,6 +43,9 @@ class StagedPlanner(TeamPlanner):
     def prepare(self) -> None:
         """Build or load all that planning needs."""
         _ = self.motions, self.policy
+
+    def _list_passes(self, draft: Draft) -> Passes:
+        return {} if draft.posts is None else {"motion": plan_motion}
 
     def _make_plausible(self, request: PlanRequest) -> PlausibleRequest:
         return make_plausible(request, self.roadmap, self.motions.clear)

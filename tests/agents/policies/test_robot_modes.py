@@ -5,7 +5,6 @@ import re
 import msgspec
 import pytest
 
-from agents.leader.planner.mode_reference import with_modes
 from agents.policies.assignment import assign, date_modes, describe_changes, rebuild
 from agents.policies.robot_modes import Mode, Transition
 from protocol.messages import RobotTask
@@ -53,9 +52,4 @@ def test_no_planning_code_reads_the_words_of_a_task():
     files = [*(ROOT / "agents/leader").rglob("*.py"), *(ROOT / "agents/policies").rglob("*.py")]
     files = [file for file in files if file.parent.name != "advice"]  # advice has reasons of its own
     reading = {one.name for one in files if re.search(r"\.(source|reason)\b", one.read_text(encoding="utf-8"))}
-    assert reading == {"assignment.py", "mode_reference.py"}  # the second prints the table
-
-
-def test_the_manual_shows_the_table():
-    page = (ROOT / "docs/reference/policies.md").read_text(encoding="utf-8")
-    assert page == with_modes(page), "run `make docs`"
+    assert reading == {"assignment.py"}

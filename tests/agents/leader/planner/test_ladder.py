@@ -12,11 +12,12 @@ from agents.belief.links.link_margins import Margins
 from agents.belief.links.silences import Unheard
 from agents.belief.tracking.target import Target
 from agents.core.gap_text import advise_at_gap
-from agents.leader.planner.ladder import climb, keep_rung
+from agents.leader.planner.who_plans import choose_planner
 from agents.peer.composition import Casting
 from agents.policies.assignment import assign
-from agents.policies.request import PlanMemory, Rung
+from agents.policies.request import PlanMemory
 from agents.policies.robot_modes import OUTAGE_S, Transition
+from agents.policies.team_state import Progress, TeamState
 from planning.environment import Environment
 from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.stacking import stack
@@ -38,19 +39,31 @@ def cast(**settings):
     return Casting(make_mission(BASE, (1.5, 7.0), STARTS, scanner=True, **settings), CORNER)
 
 
+def climb(team, request):
+    """The tasks of the ladder or the mender, and the partition's next state."""
+    robots = {name: at for name, at in request.onset.places.items() if name != "base"}
+    choice = choose_planner(team.roadmap, team.team_planner().covering, request, robots)
+    return choice.mending, choice.memory.progress
+
+
+def name_rung(rung):
+    """The rung's name, whether it is tried first or second."""
+    return rung.state.name.lower().removesuffix("_first").removesuffix("_second")
+
+
 def drive_unheard(team, robots, until_s, stuck=(), targets=(), step_s=0.5):
     """Let robots follow the ladder at 1 m/s while nobody else answers. Yields each rung, the gap and the positions."""
     starts = team.roadmap.team.starts
-    rung = None
+    rung = Progress()
     unheard = {
         name: Unheard(at, 0.0, at) for name, at in starts.items() if name not in (*robots, *team.roadmap.team.persons)
     }
     for time_s in np.arange(1.0, until_s, step_s).tolist():
         request = make_request(
-            team, stand(BASE, **robots), unheard=unheard, time_s=time_s, memory=PlanMemory(rung=rung)
+            team, stand(BASE, **robots), unheard=unheard, time_s=time_s, memory=PlanMemory(progress=rung)
         )
         request = replace(request, targets=targets, margins=Margins("base", good_places={"robot1": GOOD}))
-        mending, rung = climb(team.roadmap, replace(request, held_up=frozenset(stuck)), robots)
+        mending, rung = climb(team, replace(request, held_up=frozenset(stuck)))
         if mending is None:  # the policy plans again
             yield rung, None, robots
             return
@@ -63,8 +76,8 @@ def drive_unheard(team, robots, until_s, stuck=(), targets=(), step_s=0.5):
 
 def test_a_robot_returns_to_its_last_good_place_then_to_the_base_station_and_parks_in_the_end():
     steps = [*drive_unheard(cast(radio=RADIO), {"robot1": FAR}, OUTAGE_S + 5.0)]
-    ends = [(name, [*run][-1][2]["robot1"]) for name, run in groupby(steps, lambda step: step[0].name)]
-    assert [name for name, _ in ends] == ["returning", "mending", "going_home", "failed"]
+    ends = [(name, [*run][-1][2]["robot1"]) for name, run in groupby(steps, lambda step: name_rung(step[0]))]
+    assert [name for name, _ in ends] == ["returning", "mending", "going_home", "without_base"]
     returned, mended, *later = (at for _, at in ends)
     assert [returned, *later] == [pytest.approx(at) for at in (GOOD, BASE, STARTS[0])]
     assert 0.0 < math.dist(mended, GOOD) < 2.0, "the mender tries a surer link nearby"
@@ -74,7 +87,7 @@ def test_a_robot_returns_to_its_last_good_place_then_to_the_base_station_and_par
 
 def test_by_sight_the_mender_goes_first_and_seeks_a_link():
     *_, (rung, _, robots) = drive_unheard(cast(), {"robot1": FAR}, 10.0)
-    assert rung.name == "mending" and CORNER.sees(robots["robot1"], BASE)
+    assert name_rung(rung) == "mending" and CORNER.sees(robots["robot1"], BASE)
 
 
 def test_the_next_robot_goes_home_in_place_of_one_that_is_stuck():
@@ -85,21 +98,23 @@ def test_the_next_robot_goes_home_in_place_of_one_that_is_stuck():
 @pytest.mark.parametrize(("steady", "goes_on"), [(frozenset(), True), (frozenset({"robot1"}), False)])
 def test_one_packet_does_not_end_the_ladder(steady, goes_on):
     team = cast(radio=RADIO)
-    rung = Rung("returning", "robot1", GOOD, until_s=9.0)
-    request = make_request(team, stand(BASE, robot1=FAR), memory=PlanMemory(rung=rung), margins=Margins(steady=steady))
-    assert keep_rung(request) == (rung if goes_on else None)
+    rung = Progress(TeamState.RETURNING_FIRST, "robot1", GOOD, until_s=9.0)
+    request = make_request(
+        team, stand(BASE, robot1=FAR), memory=PlanMemory(progress=rung), margins=Margins(steady=steady)
+    )
+    assert climb(team, request)[1] == (rung if goes_on else Progress(TeamState.SEARCHING))
 
 
 @pytest.mark.parametrize(("why", "then"), [(Transition.GAP_OPEN, "mending"), (Transition.POLICY_PLANS, "returning")])
 def test_a_robot_that_hears_the_base_station_for_a_moment_goes_on_closing_the_gap(why, then):
     """Its last good place was good by a relay that has died. Once the gap is closed, a new break starts anew."""
     team = cast(radio=RADIO)
-    rung = Rung("mending", until_s=9.0)
-    heard = make_request(team, stand(BASE, robot1=GOOD), time_s=5.0, memory=PlanMemory(rung=rung))
+    rung = Progress(TeamState.MENDING_FIRST, until_s=9.0)
+    heard = make_request(team, stand(BASE, robot1=GOOD), time_s=5.0, memory=PlanMemory(progress=rung))
     heard = replace(heard, tasks=(assign("robot1", why, BASE),), margins=Margins(good_places={"robot1": FAR}))
     unheard = {"base": Unheard(BASE, 5.0, BASE)}
-    again = replace(heard, time_s=6.0, unheard=unheard, memory=PlanMemory(rung=keep_rung(heard)))
-    assert climb(team.roadmap, again, {"robot1": GOOD})[1].name == then
+    again = replace(heard, time_s=6.0, unheard=unheard, memory=PlanMemory(progress=climb(team, heard)[1]))
+    assert name_rung(climb(team, again)[1]) == then
 
 
 def waiting(name, position):
@@ -125,21 +140,21 @@ def test_the_phone_names_no_time_for_a_closer_behind_a_dead_robot_in_a_corridor(
     team = Casting(make_mission(base, person, [closer, dead], scanner=True), corridor)
     unheard = {"base": Unheard(base, 0.0, base), "robot2": Unheard(dead, 0.0, dead, missed_from=(closer,))}
     request = make_request(team, stand(base, robot1=closer), [person], unheard=unheard, **{"time_s": 5.0} | known)
-    mending, _ = climb(team.roadmap, request, {"robot1": closer})
+    mending, _ = climb(team, request)
     assert any(map(str.isdigit, advise_at_gap(mending.gap))) == names_time
 
 
 def test_no_rung_names_a_robot_that_is_held_up():
     steps = [*drive_unheard(cast(radio=RADIO), {"robot1": FAR}, 30.0, stuck=["robot1"], step_s=3.0)][1:]
-    assert {rung.name for rung, *_ in steps} == {"returning", "mending", "going_home"}
+    assert {name_rung(rung) for rung, *_ in steps} == {"returning", "mending", "going_home"}
     assert not any(gap.closers for _, gap, _ in steps)
 
 
 def assert_reaches_base(team, robots, targets=()):
     """Every rung is tried, and a robot is at the base station before that is taken for failed. Returns the last gap."""
     steps = [*drive_unheard(team, robots, 120.0, targets=targets, step_s=4.0)]
-    assert {rung.name for rung, *_ in steps} == {"mending", "returning", "going_home", "failed"}
-    *_, last = (places for rung, _, places in steps if rung.name == "going_home")
+    assert {name_rung(rung) for rung, *_ in steps} == {"mending", "returning", "going_home", "without_base"}
+    *_, last = (places for rung, _, places in steps if name_rung(rung) == "going_home")
     assert min(math.dist(at, BASE) for at in last.values()) < 0.5
     return steps[-1][1]
 
@@ -178,13 +193,20 @@ def test_from_another_storey_only_a_robot_that_climbs_is_sent_home(climb_m_s):
     if climb_m_s:
         assert_reaches_base(team, {"robot1": upstairs})
     else:
-        assert {rung.name for rung, *_ in drive_unheard(team, {"robot1": upstairs}, 120.0, step_s=4.0)} == {"mending"}
+        assert {name_rung(rung) for rung, *_ in drive_unheard(team, {"robot1": upstairs}, 120.0, step_s=4.0)} == {
+            "mending"
+        }
 
 
 def test_a_robot_that_goes_back_does_not_keep_the_links_that_the_model_gives_it():
     team = cast(radio=RADIO)
     unheard = {"base": Unheard(BASE, 0.0, BASE)}
-    for rung in (Rung("returning", "robot1", GOOD, 9.0), Rung("going_home", "robot1", BASE, 9.0)):
-        request = make_request(team, stand(BASE, robot1=FAR), unheard=unheard, time_s=1.0, memory=PlanMemory(rung=rung))
-        (task,) = climb(team.roadmap, request, {"robot1": FAR})[0].tasks
+    for rung in (
+        Progress(TeamState.RETURNING_FIRST, "robot1", GOOD, 9.0),
+        Progress(TeamState.GOING_HOME, "robot1", BASE, 9.0),
+    ):
+        request = make_request(
+            team, stand(BASE, robot1=FAR), unheard=unheard, time_s=1.0, memory=PlanMemory(progress=rung)
+        )
+        (task,) = climb(team, request)[0].tasks
         assert (task.goal, task.insists, task.ignores_links) == (rung.goal, True, True)

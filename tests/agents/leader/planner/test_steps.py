@@ -1,5 +1,6 @@
-"""The leader's steps run in the order of the manual, and a mission can switch off those that overrule its policy."""
+"""The planners and passes run in the order of the manual, and a mission can switch off all but its policy."""
 
+import re
 from dataclasses import replace
 from functools import cache
 
@@ -12,12 +13,13 @@ from agents.core.optional_planners import OPTIONAL_PLANNERS
 from agents.core.plug_ins import PolicyChoice
 from agents.leader.planner.mender import close_gap
 from agents.leader.planner.tasks import count_escorts
-from agents.leader.planner.team_planner import STEPS
+from agents.leader.planner.team_planner import GOAL_PASSES, LINK_PASSES
 from agents.mapping.map_tables import Atlas
 from agents.peer.composition import Casting
-from agents.policies import Posts
-from agents.policies.request import PlanMemory, Rung
+from agents.policies import Posts, robot_modes
+from agents.policies.request import PlanMemory
 from agents.policies.robot_modes import DOOR_WAITS_S, Transition
+from agents.policies.team_state import Progress, TeamState
 from planning.environment import Environment
 from protocol.messages import MapCorrections
 from tests.agents.belief.links.measured_team import MeasuredTeam
@@ -28,10 +30,12 @@ from tests.agents.leader.planner.radio_requests import GONE_DB, WALK, ask, at_st
 from tests.agents.mapping.mapped_team import RING
 from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
+from tests.places import ROOT
 from tests.plan_requests import make_request
 
 CHARGER = (2.0, 2.0)
 FAST_M_S = 2.0
+MANUAL = (ROOT / "docs/reference/policies.md").read_text(encoding="utf-8")
 
 
 class Onward:
@@ -72,7 +76,7 @@ def by_sight(without, **changes):
 
 def base_unheard(without):
     team = by_radio(without, speed_m_s=FAST_M_S)
-    memory = PlanMemory(rung=Rung("going_home", "robot1", BASE, 9.0))
+    memory = PlanMemory(progress=Progress(TeamState.GOING_HOME, "robot1", BASE, 9.0))
     unheard = {"base": Unheard(BASE, 0.0, BASE)}
     return team.team_planner(), make_request(team, stand(BASE, robot1=GOAL), WALK, unheard=unheard, memory=memory)
 
@@ -142,7 +146,6 @@ SCENES = {
     link_weak: "leash",
     gap_unfinished: "mender",
 }
-STEP_OF = {why: step.name for step in STEPS for why in step.transitions}
 
 
 def tasks_in(scene, without=(), **changes):
@@ -151,16 +154,37 @@ def tasks_in(scene, without=(), **changes):
 
 
 def deciders(scene, without=(), **changes):
-    """The names of the steps that have decided on the robots' tasks."""
-    return {STEP_OF[one.why] for one in tasks_in(scene, without, **changes)}
+    """The names of the planners and passes that have decided on the robots' tasks."""
+    return {one.source for one in tasks_in(scene, without, **changes)}
 
 
-def test_each_transition_has_one_step_and_all_steps_but_two_are_optional():
-    listed = [why for step in STEPS for why in step.transitions]
-    names = dict.fromkeys(step.name for step in STEPS)
+def test_the_manual_lists_every_source_and_the_passes_in_their_order():
+    rows = [line.split("|") for line in MANUAL.splitlines() if re.search(r"\| (planner:|pass \|)", line)]
+    names = [name for row in rows for name in re.findall(r"`(\w+)`", row[1])]
+    passes = [name for name in (*GOAL_PASSES, *LINK_PASSES) if name != "tasks"]
 
-    assert sorted(listed, key=lambda why: why.value) == [*Transition]
-    assert tuple(name for name in names if name not in ("policy", "orders")) == OPTIONAL_PLANNERS
+    assert {*names} == {"swap", *(one.row.source for one in Transition)}
+    assert (
+        tuple(dict.fromkeys(one for one in names if one not in ("policy", "operator", "battery"))) == OPTIONAL_PLANNERS
+    )
+    assert [one for one in names[names.index("swap") :] if one in passes] == passes
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "stalled for {STALLED_S:g} s ({STALLED_BY_SIGHT_S:g} s for",
+        "lost for {SEARCH.pursued_s:g} s",
+        "within the last {STAYS_S:g} s ({STAYS_BY_SIGHT_S:g} s by sight)",
+        "far from the person for {HELD_S:g} s ({HELD_WITH_SPARE_S:g} s while",
+        "shut for {DOOR_WAITS_S:g} s",
+        "to look, for up to {CHECKS_S:g} s",
+        "go back for {RETURNS_S:g} s and a short drive; for an agent's route, up to {AWAITS_PERSON_S:g} s",
+        "drive on, for up to {FINISHES_S:g} s",
+    ],
+)
+def test_the_manual_has_the_timers_of_the_code(words):
+    assert words.format_map(vars(robot_modes)) in MANUAL
 
 
 @pytest.mark.parametrize(("scene", "name"), SCENES.items())
@@ -247,9 +271,6 @@ def test_the_mender_sends_no_escort_if_escorts_are_off():
 )
 def test_the_first_planner_that_has_goals_gives_them(scene, changes, order):
     """Each planner in turn is switched off, with all passes, and the next one takes over."""
-    planners = [step.name for step in STEPS if step.is_planner]
-    assert order == sorted(order, key=planners.index)
-
     for row, name in enumerate(order):
         without = tuple(one for one in OPTIONAL_PLANNERS if one not in order[row:])
         assert deciders(scene, without, **changes) == {name}
@@ -260,9 +281,6 @@ def test_the_first_planner_that_has_goals_gives_them(scene, changes, order):
 )
 def test_a_later_pass_overrules_an_earlier_step(scene, order):
     """The passes are switched on one by one, and the latest decides."""
-    last_rows = {step.name: row for row, step in enumerate(STEPS)}
-    assert order == sorted(order, key=last_rows.get)
-
     for row, name in enumerate(order, 1):
         assert deciders(scene, tuple(order[row:])) == {name}
 

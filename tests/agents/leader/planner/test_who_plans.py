@@ -18,7 +18,7 @@ from agents.leader.planner.going_back import find_good_place, has_driven_out
 from agents.leader.planner.leash import hold_on_leash
 from agents.leader.planner.mender import close_gap
 from agents.policies.assignment import assign, rebuild
-from agents.policies.request import PlanMemory, Rung
+from agents.policies.request import PlanMemory
 from agents.policies.robot_modes import STAYS_S, Mode, Transition
 from tests.agents.belief.links.measured_team import MeasuredTeam
 from tests.agents.leader.covering.corner_floor import BASE, CORNER, GOAL
@@ -125,17 +125,19 @@ def test_nobody_goes_back_for_a_link_that_driving_has_not_broken(team, position,
 
 
 @pytest.mark.parametrize(
-    ("person_db", "rung", "goal"),
-    [(30.0, None, (15.0, 1.5)), (GONE_DB, None, (10.0, 1.5)), (30.0, Rung("mending"), (10.0, 1.5))],
+    ("person_db", "has_mended", "goal"),
+    [(30.0, False, (15.0, 1.5)), (GONE_DB, False, (10.0, 1.5)), (30.0, True, (10.0, 1.5))],
     ids=["its relay goes back for the person", "no person", "mending has failed, so the relay may be dead"],
 )
-def test_a_robot_that_is_cut_off_returns_away_from_the_base_station_only_if_its_relay_does(team, person_db, rung, goal):
+def test_a_robot_that_is_cut_off_returns_away_from_the_base_station_only_if_its_relay_does(
+    team, person_db, has_mended, goal
+):
     watch = MeasuredTeam(team.roadmap.team)
     unheard = {"base": Unheard(BASE, 3.0, BASE)}
     watch.measure(3.0, {"base robot1": 30.0, "robot1 robot2": 30.0}, robot1=(5.0, 1.5), robot2=(15.0, 1.5))
     margins = watch.measure(1.0, {"robot2 agent": person_db}, ["base", "robot1"], robot2=(11.0, 1.5))
-    request = replace(ask(team, watch, margins, unheard=unheard), memory=PlanMemory(rung=rung))
-    assert find_good_place(team.roadmap, request, "robot2") == pytest.approx(goal)
+    request = ask(team, watch, margins, unheard=unheard)
+    assert find_good_place(team.roadmap, request, "robot2", has_mended=has_mended) == pytest.approx(goal)
 
 
 def test_a_robot_that_has_overrun_the_end_of_its_link_does_not_drive_on(team):
