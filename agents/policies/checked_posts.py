@@ -175,7 +175,7 @@ class _Check:
         return sorted(found, key=lambda one: drives_m[one.robot], reverse=True)
 
     def _clear(self, wanted: Point, occupied: list[Point], here: Point) -> Point:
-        """The last position on the path from ``here`` to ``wanted`` that is clear of ``occupied``.
+        """The last position on the path from ``here`` to ``wanted`` that is clear of ``occupied`` and of doors.
 
         So robots with one goal line up on their way to it. If the whole path is taken, the nearest clear placement
         serves; and if there is none, ``here``.
@@ -188,7 +188,8 @@ class _Check:
         def list_others() -> Iterator[Point]:
             if site.geodesics.joins(here, wanted):
                 path = site.geodesics.path(wanted, site.inside(here))
-                yield from map(site.inside, walk(path, np.arange(QUEUE_STEP_M, length(path), QUEUE_STEP_M)))
+                queue = walk(path, np.arange(QUEUE_STEP_M, length(path), QUEUE_STEP_M))
+                yield from map(site.inside, queue[~site.roadmap.mouths.contain(queue)])
             for row in np.argsort(site.placements.distances_from(wanted), kind="stable"):
                 yield site.inside(site.placements.positions[row])
 

@@ -103,8 +103,8 @@ class Site:
         """The cheapest relay chain from the base station to a position, as robot name → goal, in the chain's order.
 
         The cost is the distance that the robots drive, plus a small cost for each link. The result is None if the
-        robots cannot form such a chain. No relay has to overtake another, and none parks in a narrow door if its links
-        allow that.
+        robots cannot form such a chain. A goal is then moved out of a narrow door if its links allow that, and the
+        relays share the goals so that they keep their order on a common path. Both can add some distance.
 
         Complexity: O(2^k N²) at worst, for k robots and N placements.
         """

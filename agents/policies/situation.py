@@ -107,8 +107,8 @@ class Posts:
     """The goal of each relay, by name and from the base station outward. Each relay needs a link to the relay before
     it."""
     spares: Mapping[str, Point] = field(default_factory=dict)
-    """The goals of other robots. A robot that is left out keeps its goal. An occupied goal is moved to the nearest free
-    position."""
+    """The goals of other robots. A robot that is left out keeps its goal. A robot whose goal is occupied stops short of
+    it, outside of narrow doors."""
     attended: Collection[str] = ()
     """The persons near whom the policy places robots itself. Sightline then sends no escort to follow these persons."""
 

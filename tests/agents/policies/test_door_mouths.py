@@ -13,8 +13,9 @@ from agents.leader.foresight.uncrossing import uncross
 from agents.leader.planner.gap_stops import GapStops
 from agents.leader.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
-from agents.policies import Site, Situation
+from agents.policies import Posts, Site, Situation
 from agents.policies.assignment import assign
+from agents.policies.checked_posts import ask_policy
 from agents.policies.robot_modes import Transition
 from agents.policies.whereabouts import announce
 from launcher.describe.scenario_file.preparation import prepare
@@ -80,6 +81,15 @@ def test_the_chain_for_a_policy_of_ones_own_leaves_the_door():
     assert not bars(chain["robot1"])
     assert FLOOR.sees(BASE, chain["robot1"])
     assert FLOOR.sees(chain["robot1"], (5.0, 5.0))
+
+
+def test_a_spare_that_follows_the_person_does_not_queue_in_the_door():
+    site = team_of().team_planner().site
+    person = (5.0, 2.8)
+    policy = SimpleNamespace(plan=lambda _: Posts({}, {"robot1": person}))
+    (spare,) = ask_policy(policy, site, Situation(announce([person]), {"robot1": (3.0, 1.0)})).plan.placements
+    assert not bars(spare.position)
+    assert spare.position[1] < 2.0, "it waits on its own side"
 
 
 @pytest.mark.parametrize("start", [(5.0, 0.6), (5.0, 1.1), IN_DOOR])
