@@ -131,8 +131,8 @@ def test_a_run_from_start_to_recording(start: Callable[[], Run], request: pytest
     assert not any("logs" in name or "recordings" in name or "output.txt" in name for name in held), held
 
     with (run.folder / "state.txt").open("wb") as output:
-        state = [sys.executable, ROOT / SCRIPT, MISSION]
-        shown = subprocess.Popen(state, cwd=run.folder, stdout=output, stderr=subprocess.STDOUT)
+        state = [sys.executable, ROOT / SCRIPT, run.folder / MISSION]
+        shown = subprocess.Popen(state, stdout=output, stderr=subprocess.STDOUT)
     request.addfinalizer(shown.wait)
     request.addfinalizer(shown.kill)
     with (run.folder / "chain.txt").open("wb") as output:
