@@ -291,6 +291,14 @@ def _under_orders(concern: Concern, instructions: Sequence[Instruction]) -> Conc
     return replace(concern, text=f"{concern.text}; {cause}", remedy=f"order {remedy} to go on, or {concern.remedy}")
 
 
+def list_ordered_goals(order: DeploymentOrder | None, instructions: Sequence[Instruction]) -> dict[str, Point]:
+    """Robot → where an operator has sent it, alone or as a relay to a meeting place; metres, map frame."""
+    goals = {one.robot: one.place for one in instructions if one.robot and one.place}
+    if order is not None and any(one.what == "meet" for one in instructions):
+        goals |= {relay.robot: relay.position for relay in order.relays}
+    return goals
+
+
 def way_concerns(
     standing: Mapping[str, Point],
     order: DeploymentOrder | None,
@@ -302,7 +310,7 @@ def way_concerns(
     """One concern for each robot that an operator has sent somewhere, and that the person blocks.
 
     Args:
-        standing: robot that makes no progress → its position, metres.
+        standing: robot that makes no progress → how far it has got, metres.
         order: the last order of the leader; None: there has been none.
         agent: what the texts call the person.
         last: where the person was last, and how long ago; None: nothing is known.
@@ -311,13 +319,10 @@ def way_concerns(
     """
     if order is None or last is None or last.age_s > UNHEARD_S:
         return []
-    goals = {one.robot: one.place for one in instructions if one.robot and one.place}
-    if any(one.what == "meet" for one in instructions):
-        goals |= {relay.robot: relay.position for relay in order.placements if not relay.spare}
 
     concerns = []
     distance_m = space_of(rooms).distance_m
-    for robot, goal in goals.items():
+    for robot, goal in list_ordered_goals(order, instructions).items():
         place = standing.get(robot)
         if place is None or distance_m(place, goal) < AT_GOAL_M or distance_m(place, last.center) > BESIDE_M:
             continue

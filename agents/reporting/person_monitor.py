@@ -273,7 +273,7 @@ class PersonWatch:
 
         Args:
             places: the positions of the members and the routers, metres.
-            standing: robot that makes no progress → its position, metres.
+            standing: robot that makes no progress → how far it has got, metres.
             instructions: the operators' instructions in force.
             now_s: the present time.
             gap: the gap for which this peer plans, if any.

@@ -37,6 +37,7 @@ from agents.reporting.believed_links import BelievedLinks, Connection
 from agents.reporting.concerns import (
     blocked_concerns,
     floor_concerns,
+    list_ordered_goals,
     robot_concerns,
     sensor_concerns,
     split_concerns,
@@ -50,6 +51,7 @@ from agents.reporting.person_monitor import PersonWatch, WatchedEstimator
 from agents.reporting.router_contact import RouterContact
 from agents.reporting.standstill import Standstill
 from planning.links.link_model import LinkModel
+from planning.paths.geodesic_table import GeodesicTable
 from protocol.election.membership import Presence
 from protocol.messages import (
     Alarm,
@@ -113,6 +115,10 @@ class ReportedTables(Protocol):
     @property
     def nominal_links(self) -> LinkModel:
         """The link model that includes every link that is expected to carry any packets."""
+
+    @property
+    def destinations(self) -> GeodesicTable:
+        """The persons' shortest paths to positions all over the floor."""
 
     @property
     def alarming(self) -> Sequence[MapArea]:
@@ -223,7 +229,7 @@ class SituationReports:
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
         self._alarms = AlarmBook(team.naming)
-        self._standstill = Standstill(tables().nominal_links.sight.space)
+        self._standstill = Standstill(self._measure_path_m, tables().nominal_links.sight.space)
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
         self._begun_s = now_s
         self._begun = False
@@ -400,6 +406,10 @@ class SituationReports:
             routers=self._routers.report(known, put_down) if self._routers else UNSET,
         )
 
+    def _measure_path_m(self, start: Point, goal: Point) -> float:
+        paths = self._tables().destinations.geodesics
+        return paths.length(paths.nearest(start), paths.nearest(goal))
+
     def _watch_alarms(
         self,
         places: Mapping[str, Point],
@@ -431,7 +441,7 @@ class SituationReports:
         stood = {robot: place for robot, place in stood.items() if robot not in left and robot not in cut_off}
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
         everywhere = {**self._radio.known_routers(latest), **places}
-        standing = self._standstill.look(places, now_s)
+        standing = self._standstill.look(places, list_ordered_goals(latest, instructed), now_s)
 
         concerns = [
             *(

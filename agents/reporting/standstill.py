@@ -1,39 +1,66 @@
 """Finds the robots that have made no progress for a while, whatever activity they report.
 
-A robot with somebody in its way stands, creeps and tries again. So its speed at one moment says little.
+A robot with somebody in its way stands, creeps, backs off to let them pass, and tries again. So its speed at one moment
+says little, and neither does the distance that it drives.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Final
+from collections.abc import Callable, Mapping
+from typing import Final, NamedTuple
 
 from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
 STANDSTILL_S: Final = 5.0
-"""A robot that has stayed within ``STANDSTILL_M`` for this long makes no progress."""
+"""A robot that has not gained ``STANDSTILL_M`` for this long makes no progress."""
 
 STANDSTILL_M: Final = 0.5
-"""A robot has to move farther than this to make progress."""
+"""A robot has to get nearer to its goal by more than this to make progress. Without a goal, any direction counts."""
+
+
+class _Attempt(NamedTuple):
+    """What a robot has done since it last made progress."""
+
+    start: Point
+    since_s: float
+    farthest: Point
+    """The position at which the robot was nearest to its goal."""
 
 
 class Standstill:
-    """Finds the robots that have made no progress for a while."""
+    """Finds the robots that have made no progress for a while.
 
-    def __init__(self, space: Space = ONE_FLOOR) -> None:
+    Args:
+        path_m: returns the length of the shortest path between two positions, metres.
+        space: measures straight distances.
+    """
+
+    def __init__(self, path_m: Callable[[Point, Point], float], space: Space = ONE_FLOOR) -> None:
+        self._path_m = path_m
         self._apart_m = space.from_above_m
-        self._since: dict[str, tuple[Point, float]] = {}
-        """Robot → its position when it last made progress, and that time."""
+        self._attempts: dict[str, _Attempt] = {}
 
-    def look(self, places: Mapping[str, Point], now_s: float) -> dict[str, Point]:
-        """The robots that make no progress, and where they are.
+    def look(self, places: Mapping[str, Point], goals: Mapping[str, Point], now_s: float) -> dict[str, Point]:
+        """The robots that make no progress, and how far they have got.
 
         Args:
             places: robot → its position now, metres. The caller should report it about once a second.
+            goals: robot → the position to which an operator has sent it, metres.
             now_s: the present time.
         """
         for robot, place in places.items():
-            if self._apart_m(self._since.setdefault(robot, (place, now_s))[0], place) > STANDSTILL_M:
-                self._since[robot] = place, now_s
-        return {robot: place for robot, place in places.items() if now_s >= self._since[robot][1] + STANDSTILL_S}
+            start, since_s, farthest = self._attempts.get(robot, (place, now_s, place))
+            if (goal := goals.get(robot)) is None:
+                gained_m = self._apart_m(start, place)
+                farthest = place
+            else:
+                left_m = self._path_m(place, goal)
+                gained_m = self._path_m(start, goal) - left_m
+                farthest = place if left_m < self._path_m(farthest, goal) else farthest
+
+            has_got_on = gained_m > STANDSTILL_M
+            self._attempts[robot] = _Attempt(place, now_s, place) if has_got_on else _Attempt(start, since_s, farthest)
+
+        attempts = {robot: self._attempts[robot] for robot in places}
+        return {robot: one.farthest for robot, one in attempts.items() if now_s >= one.since_s + STANDSTILL_S}

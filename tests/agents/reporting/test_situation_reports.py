@@ -180,6 +180,8 @@ def test_who_stands_in_the_way_of_a_team_that_is_to_meet_elsewhere_is_told() -> 
     assert alarm.cause == "agent_in_way"
     assert alarm.text.endswith("and cannot get past the person")
     assert alarm.remedy == "ask the person to make room"
+    team.time.run_until(30.0)
+    assert [one.cause for one in told[-1].alarms] == ["agent_in_way"], "the person has not moved"
 
 
 @pytest.mark.long
