@@ -19,7 +19,7 @@ SMALL_BY_SIGHT: Final = "small robots by sight"
 JACKALS_BY_SIGHT: Final = "Jackals by sight"
 JACKALS_BY_RADIO: Final = "Jackals by radio"
 
-FAR_OFF: Final = (JACKALS_BY_RADIO,)
+FAR_OFF: Final = (JACKALS_BY_SIGHT, JACKALS_BY_RADIO)
 """The kinds of team whose mean error exceeds ten points in docs/reference/measurements.md."""
 
 
