@@ -34,7 +34,7 @@ from planning.paths.geodesic_table import GeodesicTable
 from planning.world.corrected_floor import CorrectedFloor, floor_like
 from planning.world.corrected_world import corrected_world
 from planning.world.world import World
-from protocol.messages import MapArea, MapCorrections
+from protocol.messages import MapArea, MapCorrections, Point
 
 KEPT: Final = 4
 """Number of revisions whose tables are cached."""
@@ -170,6 +170,11 @@ class MapTables:
     def destinations(self) -> GeodesicTable:
         """The persons' shortest paths to positions all over the floor."""
         return self.roadmap.destinations
+
+    def measure_path_m(self, start: Point, goal: Point) -> float:
+        """The length of a person's shortest path between the free points nearest to two positions, metres."""
+        paths = self.destinations.geodesics
+        return paths.length(paths.nearest(start), paths.nearest(goal))
 
     def steered_floor(self, robot: str) -> SteeredFloor:
         """Return the tables that a steering robot needs of this revision. Robots of one size share them."""

@@ -51,7 +51,6 @@ from agents.reporting.person_monitor import PersonWatch, WatchedEstimator
 from agents.reporting.router_contact import RouterContact
 from agents.reporting.standstill import Standstill
 from planning.links.link_model import LinkModel
-from planning.paths.geodesic_table import GeodesicTable
 from protocol.election.membership import Presence
 from protocol.messages import (
     Alarm,
@@ -116,9 +115,8 @@ class ReportedTables(Protocol):
     def nominal_links(self) -> LinkModel:
         """The link model that includes every link that is expected to carry any packets."""
 
-    @property
-    def destinations(self) -> GeodesicTable:
-        """The persons' shortest paths to positions all over the floor."""
+    def measure_path_m(self, start: Point, goal: Point) -> float:
+        """The length of a person's shortest path between two positions, metres."""
 
     @property
     def alarming(self) -> Sequence[MapArea]:
@@ -229,7 +227,7 @@ class SituationReports:
         self._alarm_s = math.inf
         """When the next concern becomes an alarm."""
         self._alarms = AlarmBook(team.naming)
-        self._standstill = Standstill(self._measure_path_m, tables().nominal_links.sight.space)
+        self._standstill = Standstill(lambda *ends: tables().measure_path_m(*ends), self._environment.space)
         self._looking, self._speaking, self._listening = (Rhythm(time_s, 0.0) for time_s in (LOOK_S, SPEAK_S, LISTEN_S))
         self._begun_s = now_s
         self._begun = False
@@ -405,10 +403,6 @@ class SituationReports:
             route=whole.route,
             routers=self._routers.report(known, put_down) if self._routers else UNSET,
         )
-
-    def _measure_path_m(self, start: Point, goal: Point) -> float:
-        paths = self._tables().destinations.geodesics
-        return paths.length(paths.nearest(start), paths.nearest(goal))
 
     def _watch_alarms(
         self,
