@@ -167,19 +167,24 @@ def _choose_bay(mate: Teammate, path: Floats, snapshot: Snapshot, body: SteeredB
     """The best bay beside a teammate's path (m, 2) that the robot reaches without passing it; None if there is none."""
     routes = snapshot.floor.routes
     here = routes.nearest(snapshot.position)
-    away_m = routes.length(path[0], here)
-    narrows = _find_narrows(mate, snapshot, body)
     goal = routes.nearest(snapshot.task.goal)
+
+    # A teammate may report positions that are nearer to a wall than this robot's paths go.
+    mate_start = routes.nearest(path[0])
+    mate_end = routes.nearest(path[-1])
+    away_m = routes.length(mate_start, here)
+    narrows = _find_narrows(mate, snapshot, body)
     parks_in_narrows = narrows.bars(path[-1])[0]
 
     for within_m in SEARCHES_M[:1] if parks_in_narrows else SEARCHES_M:
         places = np.vstack([here, list_places(routes, here, within_m)])
         if parks_in_narrows:  # few bays are left, so they need no spare room
-            is_before = routes.lengths(goal, places) < routes.length(goal, path[-1]) - body.ground_m - mate.ground_m
+            is_before = routes.lengths(goal, places) < routes.length(goal, mate_end) - body.ground_m - mate.ground_m
             places = places[is_before & ~narrows.bars(places)]
         else:
             places = places[~narrows.bars(places, PASSING_GAP_M)]
-        is_beyond = routes.lengths(path[0], places) > routes.lengths(here, places) + min(away_m, AT_GOAL_M) - SAMPLE_M
+        farther_m = min(away_m, AT_GOAL_M) - SAMPLE_M
+        is_beyond = routes.lengths(mate_start, places) > routes.lengths(here, places) + farther_m
         if len(places := places[is_beyond]):
             lacks_m = np.maximum(body.ground_m + mate.ground_m + APART_M - distances(path, places), 0.0)
             return choose_bay(routes, Bays(places, lacks_m), snapshot.position, body.ground_m, snapshot.teammates)

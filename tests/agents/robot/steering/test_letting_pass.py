@@ -87,3 +87,8 @@ def test_of_two_robots_that_block_each_other_the_one_with_the_right_of_way_yield
     bays = {now_s: pair.bay_at(now_s) for now_s in np.arange(0.0, INSISTS_S + 1.0, 0.5)}
     assert min((now_s for now_s, bay in bays.items() if bay), default=math.inf) == yields_s
     assert pair.clears_path(bays[yields_s])
+
+
+def test_a_robot_goes_aside_for_a_teammate_that_reports_positions_beside_a_wall():
+    pair = Pair(HERE, mate_goal=(10.0, 7.99))
+    assert pair.bay_at(0.0, (4.5, 0.01)) is not None
