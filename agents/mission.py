@@ -323,7 +323,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     """Time without a leader after which robots drive back along their paths (:mod:`agents.thesis.stages.retreat`)."""
     leave_chain_to_find: bool = True
     """Whether robots leave the chain to look for a person who has been lost for long
-    (:mod:`agents.policies.search_party`)."""
+    (:mod:`agents.leader.planner.search`)."""
     needs_majority: bool = False
     """Whether robots drive only under an elected leader, even if all have scanners
     (:mod:`agents.belief.team.direction`)."""

@@ -18,9 +18,9 @@ import numpy as np
 
 from agents.belief.links.link_margins import AMPLE_DB, GOOD_DB
 from agents.belief.tracking.likely_place import state_radius_m
+from agents.belief.tracking.target import Target
 from agents.belief.tracking.track import ParticleTrack
 from agents.core.briefing import Briefing
-from agents.leader.covering.covering import is_left_behind
 from agents.leader.request_maker import RequestMaker
 from agents.policies.assignment import Assignment
 from agents.policies.request import PlanRequest
@@ -61,6 +61,9 @@ GREATEST_ERROR_M = 10.0
 
 REACH_M: Final = 0.7
 """Greatest distance between a person and the router that they put down."""
+
+LEFT_BEHIND_M: Final = 4.0
+"""A person has left the team behind if all its members are farther from them than this distance."""
 
 
 class NodeDrops:
@@ -216,3 +219,12 @@ def _has_weak_link(request: PlanRequest) -> bool:
     """Whether the measured link of any person to the chain has less than an ample margin."""
     links_db = (request.margins.joining_db(one.name) for one in request.targets)
     return any(link_db is not None and link_db < AMPLE_DB for link_db in links_db)
+
+
+def is_left_behind(request: PlanRequest, person: Target) -> bool:
+    """Whether a person is located, and no member of the team is near them."""
+    position = person.likely_position
+    space = request.world.free.space
+    return position is not None and all(
+        space.distance_m(position, at) > LEFT_BEHIND_M for at in request.onset.places.values()
+    )

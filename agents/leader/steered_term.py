@@ -22,11 +22,11 @@ from agents.core.records import LogLine
 from agents.core.role import JobDone, Publish, Record
 from agents.leader.bodies_in_the_way import find_by_ground, find_by_sight
 from agents.leader.operator_instructions import HOLD
-from agents.leader.planner.mender import close_gap
 from agents.leader.term import PACE_S, TermOfOffice
-from agents.policies.assignment import Assignment, describe_changes, rebuild
+from agents.policies.assignment import Assignment, assign, describe_changes, rebuild
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
+from agents.policies.robot_modes import Mode
 from agents.policies.team_state import RUNGS
 from agents.robot.steering.held_ground import HeldGround
 from protocol.messages import MemberWay, OrderedMotion, Plan, Point, RobotTask, State
@@ -145,7 +145,7 @@ class SteeredTerm(TermOfOffice):
         for name in (one for one in available if one not in tasked and self._direction.drives_in_parts):
             state = self._states[name]
             if state.mode == "moving" and state.target and state.driving and not state.driving.escorts:
-                yield structs.replace(close_gap(name, state.target, insists=True), since_s=now_s)
+                yield structs.replace(assign(name, Mode.CLOSING_GAP, state.target, insists=True), since_s=now_s)
 
     def _available(self, now_s: float) -> list[str]:
         """The robots that can be given a task."""

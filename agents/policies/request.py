@@ -6,7 +6,7 @@ import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any
+from typing import Any, TypeAlias
 
 from agents.belief.links.link_belief import LinkBelief
 from agents.belief.links.link_margins import Margins
@@ -24,6 +24,10 @@ from planning.arrays import Floats
 from planning.links.link_model import LinkModel
 from planning.world.world import World
 from protocol.messages import Capsule, Gap, Offer, Plan, Point, RobotTask
+
+Closing: TypeAlias = Mapping[str, tuple[Mapping[str, Point], Point]]
+"""Person → the robots' posts that close the gap in the person's chain, and the position that the chain then reaches
+beyond the gap."""
 
 
 @dataclass(frozen=True)
@@ -53,9 +57,8 @@ class PlanMemory:
     search_maps: Mapping[str, SearchMap] = field(default_factory=dict)
     """Person → where they can be although no radio ranges them. A person who is ranged, or announces a path, has no
     entry."""
-    closing: Mapping[str, tuple[Mapping[str, Point], Point]] = field(default_factory=dict)
-    """Person → the robots' goals that close the gap in the person's chain, and the position that the chain then reaches
-    beyond the gap."""
+    closing: Closing = field(default_factory=dict)
+    """The chains with which the robots have begun to close a gap."""
     progress: Progress = field(default_factory=Progress)
     """The state of the partition."""
     contact_s: Mapping[str, float] = field(default_factory=dict)
@@ -63,10 +66,6 @@ class PlanMemory:
     of_posts: object = None
     """The memory of the last plan in which all robots took posts, and none followed the person
     (:mod:`agents.leader.covering.memory`)."""
-    posts_until_s: float = -math.inf
-    """The mission time until which the robots take posts (:mod:`agents.leader.planner.who_plans`)."""
-    held_s: float = math.inf
-    """The mission time since which the leash has held the escort far from the person; inf if it does not."""
     doors: tuple[DoorTimer, ...] = ()
     """The timer of each shut door."""
 
@@ -146,7 +145,7 @@ class PlanRequest:
 
     @cached_property
     def assignments(self) -> tuple[Assignment, ...]:
-        """:attr:`tasks`, each with its robot's mode."""
+        """:attr:`tasks`, each with the time since which its robot is in its mode."""
         return tuple(rebuild(one, self.time_s) for one in self.tasks)
 
     def in_mode(self, mode: Mode) -> list[Assignment]:

@@ -23,11 +23,11 @@ from agents.policies.constants import DEPLOYMENTS
 from agents.policies.fleet import Fleet, alike, each_its_own
 from agents.policies.loading import DEFAULT, abilities_of, policy_of
 from agents.policies.reachable_ways import ReachableWays
-from agents.policies.search_party import SearchParty
 from agents.robot.perception.body import SteeredBody
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.certain_sight import pulled_inside
 from planning.links.link_model import LinkModel
+from planning.method_cache import cache_method
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
 from planning.placements.compiled_map import CompiledMap
@@ -46,6 +46,9 @@ PLACEMENTS_PER_LINK: Final = 4.0
 
 MOST_GRID_POINTS: Final = 1500
 """The grid of placements is made finer for short links, but only until it has this number of points."""
+
+REACHED_SHARE: Final = 0.75
+"""The robots count as enough for the floor if their chain can end at this share of the placements."""
 
 LEAST_RADIUS_M: Final = 0.02
 """Least robot radius for which placements are made.
@@ -79,15 +82,25 @@ class Roadmap:
         self.team = briefing.team
         self.world = world
         self._deployments = deployments
+        self._planned: Roadmap | None = None
         self._robots = briefing.team.envelope
         self._radio = briefing.radio
         self._planning = briefing.planning
         self.apart_m = 2.0 * self._robots.clear_radius_m + DEPLOYMENTS.apart_m
         """Least distance between the positions of two robots."""
+        self.link_placements = cache_method(self._link_placements, 1)
+        """The direct links (N, N) among the placements under a link model. Do not modify them."""
 
     def on(self, world: World) -> Roadmap:
         """The roadmap of the same team in another world."""
-        return Roadmap(self.briefing, world, self._plan_chains)
+        roadmap = Roadmap(self.briefing, world, self._plan_chains)
+        roadmap._planned = self.planned
+        return roadmap
+
+    @property
+    def planned(self) -> Roadmap:
+        """The roadmap of the floor as it was drawn, before any revision."""
+        return self._planned or self
 
     @cached_property
     def abilities(self) -> Abilities:
@@ -166,17 +179,12 @@ class Roadmap:
         return SearchMaps(self.links.in_sight, self.destinations, self.team.person_speed_m_s)
 
     @cached_property
-    def search_party(self) -> SearchParty:
-        """Spreads the robots that search for a lost person."""
-        return SearchParty(
-            self.links,
-            self.graph,
-            self.destinations.places,
-            apart_m=self.apart_m,
-            speed_m_s=self._robots.speed_m_s,
-            joined=self._radio.ends_at_walls,
-            fleet=self.fleet,
-        )
+    def lookouts(self) -> Bools:
+        """(N, n): which placements see which of the :attr:`destinations`."""
+        return self.links.in_sight.between(self.graph.positions, self.destinations.places)
+
+    def _link_placements(self, links: LinkModel) -> Bools:
+        return links.restrict(self.graph.visible, self.graph.positions, self.graph.positions)
 
     @cached_property
     def reachable_ways(self) -> ReachableWays:
@@ -209,6 +217,13 @@ class Roadmap:
     def most_relays_needed(self) -> int:
         """The number of relays that suffices for every position of the person that some chain can reach."""
         return int(self._count_relays(self.graph.probes).max())
+
+    @cached_property
+    def robots_needed(self) -> int:
+        """The number of robots with which a chain can end at most placements (``REACHED_SHARE``)."""
+        robots = self.linked_graph.relays_from(self.team.base_position)
+        reached = robots[robots != NO_CHAIN]
+        return int(np.quantile(reached, REACHED_SHARE, method="lower")) if len(reached) else 0
 
     def _count_relays(self, positions: Floats, among: Bools | bool = True, is_ranged: bool | None = None) -> Ints:
         in_sight = self.ends_in_sight if is_ranged is None else is_ranged and not self.team.all_announce

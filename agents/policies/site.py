@@ -14,8 +14,7 @@ from agents.core.mission_seed import present_run
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.roadmap import Roadmap
 from agents.policies.routed_chain import RoutedChain
-from agents.policies.search import plan_search
-from agents.policies.situation import PlannedPosts, Situation
+from agents.policies.situation import Situation
 from agents.policies.whereabouts import Whereabouts, announce
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
@@ -139,10 +138,6 @@ class Site:
                     chain[row] = x, y
                     break
         return chain[1:-1]
-
-    def search(self, situation: Situation, *, keeps_relays: bool) -> PlannedPosts:
-        """The goals of robots that search for a person whom no radio ranges (:mod:`agents.policies.search`)."""
-        return PlannedPosts.of(plan_search(self.roadmap, situation, keeps_relays=keeps_relays))
 
     def relays_needed(self, whereabouts: Whereabouts) -> int:
         """Least number of relays for the person's current whereabouts; :data:`NO_CHAIN` if no chain reaches them."""

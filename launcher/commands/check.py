@@ -11,13 +11,15 @@ from launcher.terminal import busy, err, plainly, tell, warn
 from launcher.wording import counted
 
 if TYPE_CHECKING:
+    from agents.policies.roadmap import Roadmap
     from launcher.describe.scenario_file.preparation import Preparation
 
 
 def check(scenario: ScenarioOrMap) -> None:
     """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size.
 
-    Also say how far the team reaches, which doors and corridors are too narrow, and who drives on if the team splits.
+    Also say how far the team reaches, which doors and corridors are too narrow, whether the robots take posts, and who
+    drives on if the team splits.
     """
     with plainly():
         opened = open_and_tell(scenario)
@@ -42,10 +44,22 @@ def check(scenario: ScenarioOrMap) -> None:
             reach += " That includes what its links reach behind doors that stop the robots."
         caveat = explain_share(read[0].radio, read[0].robot_count) if preparation.scenario.map else ""
         carried = describe_carried(preparation.casting.roadmap)
+        planner = _name_planner(preparation.casting.roadmap)
 
-        lines = *describe_reach(preparation), reach, caveat, carried, *split_rule, _verdict(file, preparation)
+        lines = *describe_reach(preparation), reach, caveat, carried, planner, *split_rule, _verdict(file, preparation)
         for line in filter(None, lines):
             tell(line)
+
+
+def _name_planner(roadmap: Roadmap) -> str:
+    """Say how the default policy places the robots; empty for another policy, or without robots."""
+    from agents.leader.covering.when_due import explain_posts
+
+    if not (roadmap.team.robots and roadmap.has_default_policy):
+        return ""
+    if reason := explain_posts(roadmap, roadmap.team.robots):
+        return f"The robots take posts, because {reason}."
+    return "The robots take no posts: the default policy moves them a few metres at a time."
 
 
 def _verdict(file: Path, preparation: Preparation) -> str:

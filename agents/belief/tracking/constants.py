@@ -46,7 +46,7 @@ class ForecastConstants:
 
 @dataclass(frozen=True, slots=True)
 class SearchConstants:
-    """How the team looks for a person who has been lost for a long time (:mod:`agents.policies.search_party`)."""
+    """How the team looks for a person who has been lost for a long time (:mod:`agents.leader.planner.search`)."""
 
     leave_s: float = 8.0
     """The robots leave the chain to look for a person whom nobody has ranged for this time. Chosen: a person who has

@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 from functools import cached_property
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -13,6 +13,9 @@ from agents.belief.locating.target_set import TargetSet
 from agents.belief.tracking.track import ParticleTrack
 from planning.arrays import Floats
 from protocol.messages import Point
+
+TASKS_LAG_S: Final = 0.4
+"""Time between the estimate of a person's position and the arrival of the tasks at the robots."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -96,6 +99,17 @@ class Target:
         The track is better: if a single radio ranges a worn tag, the feasible set is centred on that radio.
         """
         return guess[0] if (guess := self.best_guess) else self.position
+
+    @cached_property
+    def next_position(self) -> Point:
+        """Where the person will most likely be when the robots get their next tasks. It needs a :attr:`position`."""
+        if self.track is None:
+            assert self.position is not None
+            return self.position
+
+        places = self.track.places + TASKS_LAG_S * self.track.velocities
+        x, y = places[np.abs(places - np.median(places, axis=0)).sum(axis=1).argmin()].tolist()
+        return x, y
 
     @property
     def trail(self) -> list[Point]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Final, Protocol
 
@@ -324,7 +324,8 @@ class Advisor:
         before_s, before = [*self._seen][-3:][0]
         now_s, states = self._seen[-1]
         for name, state in states.items():
-            path, speed_m_s = MemberCourse(state.path, math.hypot(*state.velocity))
+            path: Sequence[Point] = state.path
+            speed_m_s = math.hypot(*state.velocity)
             if state.driving is not None:
                 path, speed_m_s = _follow_intention(state, state.driving, self._links.sight.space)
             elif name in before and 0.0 < now_s - before_s < CALM_LOOK_S:
@@ -335,7 +336,7 @@ class Advisor:
                 path = state.path
                 speed_m_s = STANDING_SHARE * self._team.envelope.speed_m_s
                 drives = True
-            yield MemberCourse(path, speed_m_s) if drives else MemberCourse((state.position,))
+            yield MemberCourse(path, speed_m_s, name) if drives else MemberCourse((state.position,), robot=name)
 
     def _state_of(self, robot: str) -> State | None:
         own = self._body if robot == self._allegiance.name else None
@@ -437,14 +438,14 @@ def _sets_off(state: State) -> bool:
     return is_active and len(state.path) > 1 and length(np.array(state.path)) > 1.0
 
 
-def _follow_intention(state: State, driving: DrivingReport, space: Space) -> MemberCourse:
-    """A robot's intended trajectory at its mean speed, and then the rest of its path. A blocked robot stands."""
+def _follow_intention(state: State, driving: DrivingReport, space: Space) -> tuple[Sequence[Point], float]:
+    """A robot's intended trajectory followed by the rest of its path, and its mean speed. A blocked robot stands."""
     if not driving.intention or driving.activity in ("blocked", "stuck"):
-        return MemberCourse((state.position,))
+        return (state.position,), 0.0
 
     intended = (state.position, *driving.intention)
     intended_m = length(np.array(intended))
     rest = [point for end, point in enumerate(state.path, 1) if length(np.array(state.path[:end])) > intended_m]
     if rest and (across := space.project(intended[-1], rest[0])) != intended[-1] and space.find_transitions(state.path):
         rest.insert(0, across)  # the intended trajectory crosses the end of a flight of stairs
-    return MemberCourse((*intended, *rest), intended_m / (MOMENT_S * len(driving.intention)))
+    return (*intended, *rest), intended_m / (MOMENT_S * len(driving.intention))

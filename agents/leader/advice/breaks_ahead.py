@@ -9,6 +9,7 @@ A *pace* is a share of the person's full speed. The *members* are the base stati
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -23,6 +24,7 @@ from agents.belief.tracking.demand import guess_positions
 from agents.belief.tracking.forecast import Forecaster
 from agents.belief.tracking.target import Target
 from agents.core.briefing import Person
+from agents.leader.drives.travel_time import drive_s
 from agents.policies.roadmap import Roadmap
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
@@ -85,6 +87,8 @@ class MemberCourse(NamedTuple):
     path: Sequence[Point]
     """The path from the member's present position; only that position if the member stands."""
     speed_m_s: float = 0.0
+    robot: str = ""
+    """The robot's name; empty for the base station."""
 
 
 @dataclass(frozen=True, eq=False, kw_only=True)
@@ -227,6 +231,12 @@ class BreaksAhead:
 
         is_open = best_db(failure.radios, self.spots_near(failure.place, OPEN_M)).min() >= OPEN_DB
         return gained_db, float((soon_db - now_db)[is_weak].mean()), bool(is_open)
+
+    def time_arrival_s(self, request: AdviceRequest) -> float:
+        """The least travel time of a robot to the person; inf if none can get there."""
+        fleet = self._roadmap.fleet
+        robots = (one for one in request.members if one.robot)
+        return min((drive_s(fleet[one.robot], one.path[0], request.position, ()) for one in robots), default=math.inf)
 
     def is_at_frontier(self, position: Point) -> bool:
         """Whether unexplored space is near. A standing person may hide that space from the scanners."""

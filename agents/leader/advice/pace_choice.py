@@ -22,7 +22,6 @@ enough by the extra time. That test is the stricter one, and a weak margin alrea
 
 from __future__ import annotations
 
-import math
 from dataclasses import replace
 from typing import Final, NamedTuple
 
@@ -110,7 +109,7 @@ def choose_pace(breaks: BreaksAhead, request: AdviceRequest, before: Counsel, lo
         if breaks.expect_s(there, (Stride(0.0, 0.0),))[0] > MENDED_S:
             return ChosenPace("wait")
 
-    comes_s = min((distance_m(robot, position) for robot in robots), default=math.inf) / request.robot_speed_m_s
+    comes_s = breaks.time_arrival_s(request)
     margin_s = min(max(comes_s - MENDED_S, 0.0) / FULL_MARGIN_LATE_S, 1.0) * MARGIN_S
     going, slow = (
         Stride(pace, margin_s / pace + (GOES_ON_S if pace <= PACES[before] else SETS_OFF_S))

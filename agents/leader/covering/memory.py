@@ -11,6 +11,7 @@ from typing import Final
 from agents.belief.links.link_margins import FAILING_DB
 from agents.belief.tracking.demand import Demand, guess_positions
 from agents.belief.tracking.target import Target
+from agents.leader.drives.travel_time import AT_GOAL_M
 from agents.policies.request import PlanRequest
 from agents.policies.robot_modes import Mode
 from planning.arrays import Floats
@@ -24,9 +25,6 @@ DISTANT_POST_M: Final = 8.0
 
 ABANDONED_POST_S: Final = 10.0
 """Time for which an abandoned post is remembered."""
-
-AT_GOAL_M: Final = 0.4
-"""A robot within this distance of the goal of its task has arrived."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -51,8 +49,7 @@ def recall(request: PlanRequest) -> CoverMemory:
 
     # Robots that cannot pass each other may have swapped their posts.
     placements = () if request.previous is None else request.previous.placements
-    taken = {one.robot: one.position for one in placements if one.robot in memory.posts}
-    return replace(memory, posts=taken) if {*taken.values()} == {*memory.posts.values()} else memory
+    return replace(memory, posts={one.robot: one.position for one in placements if one.robot in memory.posts})
 
 
 def is_linked(person: Target, request: PlanRequest) -> bool:
@@ -81,19 +78,20 @@ def note_posts(memory: CoverMemory, posts: Mapping[str, Point], now_s: float) ->
     return replace(memory, posts=posts, left=left)
 
 
-def list_covered(request: PlanRequest, memory: object) -> list[Floats]:
-    """The groups of positions (m, 2) that must stay covered. ``memory`` may be a :class:`CoverMemory`.
+def list_in_contact(request: PlanRequest) -> list[Floats]:
+    """The positions (m, 2) of each person, up to the first who has no contact.
 
-    The list ends at the first person who needs help to regain contact. So persons of lower priority do not hold back
-    the robots that could help.
+    So persons of lower priority do not hold back the robots that could help that person.
     """
-    if not isinstance(memory, CoverMemory) or any(one.name not in memory.demands for one in request.targets):
-        persons = takewhile(lambda one: is_linked(one, request) and not one.is_meeting_place, request.targets)
-        return [guess_positions(one) for one in persons if one.track or one.announced_path]
+    persons = takewhile(lambda one: is_linked(one, request) and not one.is_meeting_place, request.targets)
+    return [guess_positions(one) for one in persons if one.track or one.announced_path]
 
+
+def list_covered(request: PlanRequest, demands: Mapping[str, Demand]) -> list[Floats]:
+    """The groups of positions (m, 2) that posts keep covered, up to the first person who needs help."""
     kept: list[Floats] = []
     for person in request.targets:
-        kept += (demand := memory.demands[person.name]).kept
+        kept += (demand := demands[person.name]).kept
         if demand.is_overdue or (person.has_called and not is_linked(person, request)):
             break
     return kept

@@ -1,8 +1,8 @@
 """Tests whether the team keeps its links while a robot drives.
 
 The leash (:mod:`agents.leader.planner.leash`) applies the test to the next metres of each robot, and holds back a
-robot that fails it. Posts, mender, door check and default policy apply the test to whole drives, and so avoid goals
-that the leash would forbid. The search and the ladder do not use it.
+robot that fails it. Posts, search, mender, door check and default policy apply the test to whole drives, and so avoid
+goals that the leash would forbid. The ladder does not use it.
 
 A drive is tested in steps. A radio route from the base station has the margin of its weakest link. A step is permitted
 if the best route to each member of the team satisfies

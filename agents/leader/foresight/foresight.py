@@ -7,8 +7,8 @@ Each plan has four steps:
 3. Let each robot take its cheapest move (:mod:`agents.leader.foresight.choice`).
 4. Derive the tree of links from the goals (:mod:`agents.leader.foresight.chain`).
 
-A team that cannot spare a robot to follow the person takes fixed posts instead
-(:mod:`agents.leader.planner.who_plans`). The table shows how other features are modelled:
+A team that cannot spare a robot to follow the person takes posts instead
+(:mod:`agents.leader.covering.when_due`). The table shows how other features are modelled:
 
 ==================  ==========================================================================
 router, node        a link of the link model

@@ -21,17 +21,19 @@ from scipy.spatial.distance import cdist
 from agents.belief.tracking.target import Target
 from agents.leader.covering.memory import is_linked
 from agents.leader.drives.kept_links import find_break
+from agents.leader.drives.travel_time import drive_m
+from agents.leader.planner.escorts import close_files
 from agents.leader.planner.result import PlanResult
-from agents.leader.planner.tasks import close_files, drive_m, locate
 from agents.policies.assignment import Assignment, assign
 from agents.policies.request import DoorTimer, PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.policies.robot_modes import CHECKS_S, DOOR_WAITS_S, LOOKS_S, SPARED_S, Mode, Transition
+from agents.policies.robot_modes import CHECKS_S, DOOR_WAITS_S, LOOKS_S, SPARED_S, Mode
 from planning.arrays import Floats
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.inflation import NothingLeft
 from planning.environment.polygon_validation import InvalidEnvironment
 from planning.paths.polyline import length, walk
+from planning.trees.relays import count_links
 from planning.world.shut_doors import ShutDoor, find_shut_doors
 from planning.world.world import World
 from protocol.messages import Plan, Point
@@ -100,7 +102,7 @@ class DoorCheck:
         if not drives or not any(self._would_shorten(door, one, request) for one in request.targets):
             return None
         _, robot, goal = min(drives)
-        return assign(robot, Transition.DOOR_SHUT, goal)
+        return assign(robot, Mode.CHECKING_DOOR, goal)
 
     def _go_on(
         self, check: Assignment, door: ShutDoor, timer: DoorTimer, request: PlanRequest, result: PlanResult
@@ -119,7 +121,7 @@ class DoorCheck:
         if door.is_seen_from(np.array([request.onset.places[check.robot]]))[0]:
             timer = replace(timer, seen_s=min(timer.seen_s, now_s))
         is_over = now_s >= min(timer.seen_s + LOOKS_S, check.since_s + CHECKS_S)
-        return None if is_over else assign(check.robot, Transition.DOOR_SHUT, check.goal), timer
+        return None if is_over else assign(check.robot, Mode.CHECKING_DOOR, check.goal), timer
 
     def _list_spares(self, request: PlanRequest, result: PlanResult) -> list[str]:
         """The robots with scanners that can be spared. The chain and the persons can do without any one of them."""
@@ -148,8 +150,8 @@ class DoorCheck:
         else:
             graph = self._roadmap.graph
             reach_m = SPARED_S * self._team.persons[target.name].speed_m_s
-            spots = graph.positions[graph.distances_from(graph.geodesics.nearest(locate(target))) <= reach_m]
-        return int(self._roadmap.relays_needed(np.vstack([spots, locate(target)])).max(initial=0))
+            spots = graph.positions[graph.distances_from(graph.geodesics.nearest(target.next_position)) <= reach_m]
+        return int(self._roadmap.relays_needed(np.vstack([spots, target.next_position])).max(initial=0))
 
     def _list_drives(
         self, robot: str, door: ShutDoor, request: PlanRequest, result: PlanResult
@@ -166,7 +168,7 @@ class DoorCheck:
         is_free = kind.graph.free.contains(spots) & (cdist(spots, taken) > roadmap.apart_m).all(axis=1)
         goals = [(x, y) for x, y in spots[is_free & ~roadmap.mouths.contain(spots)].tolist()]
 
-        persons = np.array([*map(locate, request.targets)])
+        persons = np.array([one.next_position for one in request.targets])
         least_m = np.minimum(PASSES_PERSON_M, cdist([start], persons) - STEP_M)
         for way_m, goal in sorted((drive_m(kind, start, goal, request.blocked), goal) for goal in goals):
             if way_m > 0.5 * CHECKS_S * kind.speed_m_s:
@@ -189,11 +191,11 @@ class DoorCheck:
         """Whether the open door would shorten a person's chain, or their path to the base station or to their goal."""
         shut = door.world
         opened = door.opened
-        person = locate(target)
+        person = target.next_position
         ends = (self._team.base_position, *target.announced_path[1:][-1:])
         if any(self._walk_m(opened, person, end) < self._walk_m(shut, person, end) - SHORTER_M for end in ends):
             return True
-        return self._count_links(opened, person, request) < self._count_links(shut, person, request)
+        return self._count_relays(opened, person, request) < self._count_relays(shut, person, request)
 
     def _walk_m(self, world: World, start: Point, end: Point) -> float:
         """How far a person walks between two positions; inf if one of them is cut off from the base station."""
@@ -202,21 +204,14 @@ class DoorCheck:
         paths = world.space(self._team.person_radius_m, self._team.base_position).geodesics
         return paths.length(paths.nearest(start), paths.nearest(end))
 
-    def _count_links(self, world: World, person: Point, request: PlanRequest) -> float:
-        """The fewest links of a chain to a person, over the roadmap's relay positions; inf if there is no chain."""
+    def _count_relays(self, world: World, person: Point, request: PlanRequest) -> float:
+        """The fewest relays of a chain to a person in some world, over the placements; inf if there is no chain."""
         links = replace(request.links, sight=world.sight(self._roadmap.briefing.radio.margin_m))
-        last = np.array([self._team.base_position])
-        left = self._roadmap.graph.positions
-        end = pulled_inside(links.sight, np.array([person]))
-
-        # Breadth-first search: ``last`` has the positions that were reached last, and ``left`` those not yet reached.
-        count = 1
-        while len(last) and not links.linked(last, end).any():
-            is_next = links.linked(last, left).any(axis=0)
-            last = left[is_next]
-            left = left[~is_next]
-            count = count + 1
-        return count if len(last) else math.inf
+        ends = pulled_inside(links.sight, [self._team.base_position, person])
+        stops = np.vstack([ends, self._roadmap.graph.positions])
+        linked = links.add_routers(links.matrix(stops), stops, stops)
+        _, relays, *_ = count_links(linked, linked[0]).tolist()
+        return relays if relays >= 0 else math.inf
 
 
 def _find_forwarders(request: PlanRequest) -> set[str]:

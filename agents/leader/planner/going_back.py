@@ -20,11 +20,11 @@ from agents.belief.tracking.target import Target
 from agents.core.naming import PERSONS, Naming
 from agents.leader.covering.memory import is_driving
 from agents.leader.drives.ties import has_left, is_awaited
-from agents.leader.planner.tasks import drive_m
+from agents.leader.drives.travel_time import drive_m
 from agents.policies.assignment import Assignment, assign
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.policies.robot_modes import RETURNS_S, Mode, Transition
+from agents.policies.robot_modes import RETURNS_S, Mode
 from planning.paths.polyline import walk
 from protocol.messages import Point
 
@@ -41,10 +41,10 @@ FADES_M: Final = 1.0
 So the robot's goal is moved from that position towards the base station, by this distance."""
 
 
-def send_back(robot: str, why: Transition, goal: Point, lost: str, naming: Naming = PERSONS) -> Assignment:
+def send_back(robot: str, goal: Point, lost: str, naming: Naming = PERSONS) -> Assignment:
     """The task of a robot that goes back to restore the route of the member ``lost``, which may be the robot itself."""
     whose = "its own link" if lost == robot else f"the link of {naming.call(lost)}"
-    return assign(robot, why, goal, whose, insists=True)
+    return assign(robot, Mode.RETURNING, goal, whose, insists=True)
 
 
 def find_good_place(roadmap: Roadmap, request: PlanRequest, robot: str, *, has_mended: bool = False) -> Point:
@@ -116,7 +116,6 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment])
     back = {
         name: send_back(
             name,
-            Transition.ROUTE_FAILED,
             find_good_place(roadmap, request, name) if name == lost else roadmap.park(name, at),
             lost,
             roadmap.team.naming,

@@ -13,11 +13,10 @@ import numpy as np
 from agents.belief.links.link_margins import FAILING_DB
 from agents.leader.drives.detours import find_path
 from agents.leader.drives.kept_links import STEPS, KeptLinks, find_step_m
-from agents.leader.planner.tasks import locate
 from agents.policies.assignment import Assignment, assign
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.policies.robot_modes import Mode, Transition
+from agents.policies.robot_modes import Mode
 from planning.arrays import Floats
 from planning.paths.polyline import walk
 from protocol.messages import Point
@@ -69,21 +68,21 @@ def hold_on_leash(
             steps, agent = tie_end
             goal = _find_wait(roadmap, task.robot, ahead[:steps])
             kept_link = f"the only measured route to {roadmap.team.naming.call(agent)}"
-            held[task.robot] = assign(task.robot, Transition.LINK_AT_RISK, goal, kept_link)
+            held[task.robot] = assign(task.robot, Mode.HELD, goal, kept_link)
         elif steps < len(ahead):
             weak = [name for name, one in zip(names, trial.is_weak[steps], strict=True) if one]
             kept_link = (
                 "its own link" if task.robot in weak else f"the link of {weak[0] if weak else roadmap.team.naming.the}"
             )
             goal = _find_wait(roadmap, task.robot, ahead[: max(steps - 1, 1)])  # it may overrun by a step
-            held[task.robot] = assign(task.robot, Transition.LINK_AT_RISK, goal, kept_link)
+            held[task.robot] = assign(task.robot, Mode.HELD, goal, kept_link)
         links.give_up(trial.links_db[:steps])
     return tuple(held.get(one.robot, one) for one in tasks)
 
 
 def _find_goal(request: PlanRequest, task: Assignment) -> Point:
     """Where a robot is heading. An escort heads for its person."""
-    return next((locate(one) for one in request.targets if one.name == task.escorts and one.position), task.goal)
+    return next((one.next_position for one in request.targets if one.name == task.escorts and one.position), task.goal)
 
 
 def _look_ahead(roadmap: Roadmap, request: PlanRequest, task: Assignment) -> Floats:

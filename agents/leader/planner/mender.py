@@ -3,7 +3,7 @@
 No policy is asked while the mender plans. The robots beyond the gap are assumed to stand at their posts, unless they
 are *missed*: they should be heard there, but are not (:mod:`agents.belief.links.silences`). The partition makes the
 quickest chain to any of the assumed robots. If that robot does not answer, it is missed too, and so the next plan
-reaches farther. The closers drive to the posts of this chain. A robot that is not needed follows the person, or waits.
+reaches farther. The closers drive to the posts of this chain. A robot that is not needed is a spare.
 
 The two sides of a gap cannot agree on a plan. If both moved, each might drive to where the other no longer is. So each
 side also computes the other's plan, and usually the base station's side stands. That side moves only if it is quick, or
@@ -32,24 +32,25 @@ from typing import Final, NamedTuple
 
 from msgspec import structs
 
-from agents.belief.links.link_margins import FAILING_DB, GOOD_DB
+from agents.belief.links.link_margins import GOOD_DB
 from agents.belief.tracking.target import Target
-from agents.core.briefing import Team
-from agents.leader.planner.gap_stops import AT_POST_M, GapChain, GapStops
-from agents.leader.planner.tasks import count_escorts, follow, line_up, locate, send
-from agents.leader.planner.unblocking import find_task_swaps
-from agents.policies.assignment import Assignment, assign
+from agents.leader.drives.stop_graph import StopGraph
+from agents.leader.drives.travel_time import AT_POST_M
+from agents.leader.planner.escorts import WITH_PERSON_M, reserve_escort
+from agents.leader.planner.gap import (
+    AT_BASE_M,
+    RESTORING_MODES,
+    TOGETHER_S,
+    Goal,
+    Mending,
+    is_on_this_side,
+    list_silent,
+)
+from agents.leader.planner.gap_chains import GapChain, GapChains
+from agents.policies.assignment import Assignment
 from agents.policies.request import PlanRequest
-from agents.policies.roadmap import Roadmap
-from agents.policies.robot_modes import FINISHES_S, Mode, Transition
-from protocol.messages import Gap, Point, SilentRobot
-
-TOGETHER_S: Final = 1.5
-"""A robot counts as on a person's side of the gap if both fell silent within this time of each other. For the person,
-the time of the last range measurement counts."""
-
-PURSUED_S: Final = 8.0
-"""A partition that escorts a person still counts the person as on its side for this time after the last range."""
+from agents.policies.robot_modes import FINISHES_S, Mode
+from protocol.messages import Gap, Point
 
 GRACE_S: Final = 6.0
 """Time by which the other side may exceed its expected driving time before it counts as overdue."""
@@ -67,26 +68,6 @@ RESUMES_S: Final = 3.0
 """Robots finish a chain that they have begun if ``time to finish it + RESUMES_S < time for a new chain``. The new chain
 would also reach the person's present position."""
 
-SETS_OFF_S: Final = 3.0
-"""For this time after a gap has opened, a report that a robot is held up may still refer to its earlier task."""
-
-NEAR_M: Final = 6.0
-"""A robot within this distance of a person counts as being with that person."""
-
-AT_BASE_M: Final = 3.0
-"""The base station counts as failed if a robot within this distance does not hear it. At a greater distance, a door may
-block the signal."""
-
-
-class Mending(NamedTuple):
-    """The tasks by which a partition closes a gap, and the description of that gap."""
-
-    tasks: tuple[Assignment, ...]
-    gap: Gap
-    closing: Mapping[str, tuple[Mapping[str, Point], Point]]
-    """Person → the posts of the chain that closes their gap, and the end of that chain. The next request remembers
-    these chains."""
-
 
 class _Side(NamedTuple):
     """One side of a gap. Positions are metres in the map frame."""
@@ -101,18 +82,13 @@ class _Side(NamedTuple):
     """Greatest length of the link from the opposite side's chain to one of :attr:`ends`."""
 
 
-def mend(roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> Mending | None:
-    """The tasks of the robots at the given positions; None if there is no gap that could be closed.
+def mend(stops: StopGraph, robots: Mapping[str, Point]) -> Mending | None:
+    """The goals of the robots at the given positions; None if there is no gap that could be closed.
 
     The request must have an unheard voter.
     """
-    heard = {name: position for name, position in robots.items() if name not in request.unheard}
-    return _Mender(roadmap, request, heard).mend()
-
-
-def close_gap(robot: str, post: Point, *, insists: bool) -> Assignment:
-    """The task of a robot that closes a gap at a post; metres, map frame."""
-    return assign(robot, Transition.GAP_OPEN, post, insists=insists)
+    heard = {name: position for name, position in robots.items() if name not in stops.request.unheard}
+    return _Mender(stops, heard).mend()
 
 
 def finish_closing(request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[Assignment, ...]:
@@ -123,7 +99,7 @@ def finish_closing(request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[A
     margins = request.margins
     places = request.onset.places
     kept = {
-        closer.robot: structs.replace(closer, why=Transition.GAP_UNFINISHED)
+        closer.robot: closer
         for closer in request.in_mode(Mode.CLOSING_GAP)
         if closer.robot not in {*request.sent, *request.homeward, *request.held_up}
         and all(other.robot == closer.robot or math.dist(other.goal, closer.goal) > AT_POST_M for other in tasks)
@@ -137,49 +113,13 @@ def finish_closing(request: PlanRequest, tasks: Sequence[Assignment]) -> tuple[A
     return tuple(one if one.mode in of_mender else kept.get(one.robot, one) for one in tasks)
 
 
-def is_on_this_side(person: Target, request: PlanRequest, team: Team) -> bool:
-    """Whether a person is on this partition's side of every gap. The request must have an unheard voter."""
-    if person.position is None or person.is_meeting_place:
-        return False
-    if person.region is None:
-        return person.is_heard
-
-    ranged_s = person.region.newest_s
-    unheard = request.unheard
-    is_escorted = any(
-        one.escorts == person.name for one in request.tasks if one.robot in request.onset.places.keys() - unheard.keys()
-    )
-    was_here = ranged_s > max(one.heard_s for one in unheard.values()) + TOGETHER_S
-    is_pursued = team.base in unheard and (is_escorted or was_here) and request.time_s < ranged_s + PURSUED_S
-    is_heard = any(db >= FAILING_DB for db in request.margins.of(person.name).values())
-    return is_pursued or is_heard or bool(person.ranged_by - unheard.keys())
-
-
-def doubt_closers(gap: Gap, request: PlanRequest) -> Gap:
-    """The gap, without its closers and its closing time if a closer is held up.
-
-    Such a closer keeps trying, but its time of arrival is unknown.
-    """
-    is_due = request.time_s > max(one.heard_s for one in request.unheard.values()) + SETS_OFF_S
-    if is_due and not gap.is_assumed and request.held_up.intersection(gap.closers):
-        return structs.replace(gap, closers=(), closes_in_s=None)
-    return gap
-
-
-def list_silent(request: PlanRequest, team: Team) -> tuple[SilentRobot, ...]:
-    """The robots that are missed, the most recently heard first."""
-    unheard = sorted(request.unheard.items(), key=lambda one: -one[1].heard_s)
-    return tuple(
-        SilentRobot(robot=name, position=silent.position)
-        for name, silent in unheard
-        if silent.missed_from and name in team.robots
-    )
-
-
 class _Mender:
     """The mender for one plan request. ``robots`` has the positions of the robots that are heard."""
 
-    def __init__(self, roadmap: Roadmap, request: PlanRequest, robots: Mapping[str, Point]) -> None:
+    def __init__(self, stops: StopGraph, robots: Mapping[str, Point]) -> None:
+        roadmap = stops.roadmap
+        request = stops.request
+        self._chains = GapChains(stops)
         self._roadmap = roadmap
         self._request = request
         self._team = roadmap.team
@@ -187,43 +127,37 @@ class _Mender:
         self._base = request.unheard.get(self._team.base)
         """What is known of the base station if it is unheard; None if it is heard."""
         self._unheard = {name: one for name, one in request.unheard.items() if name in self._team.robots}
-        self._before = {one.robot: one for one in request.tasks if one.robot in robots}
+        self._before = {one.robot: one for one in request.assignments if one.robot in robots}
         """Robot → its present task."""
         self._far = {name: one.post or one.position for name, one in self._unheard.items() if not one.missed_from}
         """Unheard robot that is not missed → its assumed position."""
         self._space = roadmap.graph.free.space
         self._free = {name: at for name, at in robots.items() if name not in request.homeward}
-        """The robots that have no task in this plan yet, and their positions."""
+        """The robots that have no post in this plan yet, and are no escorts, and their positions."""
         self._relays = {one.robot for one in (() if request.previous is None else request.previous.relays)}
         self._posts: dict[str, Point] = {}
         self._closing: dict[str, tuple[Mapping[str, Point], Point]] = {}
-        self._escorts: dict[str, Assignment] = {}
 
     def mend(self) -> Mending | None:
-        """The tasks of all robots; None if there is no gap that could be closed."""
+        """The goals of all robots; None if there is no gap that could be closed."""
         persons = [one for one in self._request.targets if one.position is not None and not one.is_meeting_place]
         own = [one for one in persons if is_on_this_side(one, self._request, self._team)]
         seeds = {one.name: seed for one in persons if one not in own and (seed := self._find_seed(one))}
         if self._base is None and not any(self._is_standing(name) for name in self._far if seeds):
             return None
 
-        anchors = {one.name: self._escort(one) for one in own}
-        stops = self._list_stops([*anchors.values()])
+        anchors = {one.name: self._find_anchor(one) for one in own}
         if self._base is not None and not own:
-            return self._rejoin(stops)
+            return self._rejoin()
 
         gaps = []
         for person in persons:
             if person in own:
-                gaps.append(self._lead_to_base(stops, person, anchors[person.name]))
+                gaps.append(self._lead_to_base(person, anchors[person.name]))
             elif self._base is None and person.name in seeds:
-                gaps.append(self._lead_to_person(stops, person, seeds[person.name]))
+                gaps.append(self._lead_to_person(person, seeds[person.name]))
         if not (found := [one for one in gaps if one is not None]):
             return None
-
-        for person in own:  # a robot that the chain can spare stays with the person, even if their radio is heard
-            if all(one.escorts != person.name for one in self._escorts.values()):
-                self._send_escort(person, [*self._free])
         return self._finish(found[0], [name for one in found for name in one.agents])
 
     def _find_seed(self, person: Target) -> str | None:
@@ -235,7 +169,7 @@ class _Mender:
         for name, robot in self._unheard.items():
             away_m = self._space.from_above_m(robot.position, position)
             went_with = lost_s is None or abs(robot.heard_s - lost_s) < TOGETHER_S
-            if went_with or robot.escorts == person.name or (away_m < NEAR_M and not robot.missed_from):
+            if went_with or robot.escorts == person.name or (away_m < WITH_PERSON_M and not robot.missed_from):
                 ranks[name] = robot.escorts != person.name, away_m
         return min(ranks, key=ranks.__getitem__, default=None)
 
@@ -243,70 +177,44 @@ class _Mender:
         """Whether an unheard robot is assumed to stay at a post. An escort is not."""
         return self._unheard[robot].post is not None
 
-    def _escort(self, person: Target) -> Point:
-        """Give a person of this side an escort if they need one. Returns the position at which their chain begins."""
-        position = locate(person)
-        links_db = self._request.margins.of(person.name).values()
-        if links_db and (max(links_db) >= FAILING_DB or len(self._free) == 1):
-            return position  # their radio is heard, or an escort would leave no robot for the gap
-        posted = {name for name, one in self._before.items() if one.insists} - self._request.held_up
-        near = [name for name, at in self._free.items() if self._space.from_above_m(at, position) < NEAR_M]
-        # A robot that cannot get past the person swaps roles with the escort, which then stays a closer.
-        robots = [name for name in near if name in self._request.held_up] or [
-            name for name in self._free if name not in posted
-        ]
-        return self._send_escort(person, robots or near) or position
+    def _find_anchor(self, person: Target) -> Point:
+        """Where the chain of a person of this side begins: at their escort if they need one, which gets no post."""
+        escort = reserve_escort(self._roadmap, self._request, person, self._free)
+        return person.next_position if escort is None else self._free.pop(escort)
 
-    def _send_escort(self, person: Target, robots: Sequence[str]) -> Point | None:
-        """Let one of ``robots`` follow a person. Returns the position of that robot; None if no robot can follow."""
-        if not (file := line_up(self._roadmap, self._request, person, robots, robots, self._robots)):
-            return None
-        self._escorts[file[0].robot] = file[0]
-        return self._free.pop(file[0].robot)
-
-    def _list_stops(self, anchors: Sequence[Point]) -> GapStops:
-        """The candidate positions of this plan. ``anchors`` are where the chains of this side's persons begin."""
-        unheard_base = [self._team.base_position] if self._base is None else []
-        heard = [*self._robots.values(), *anchors, *unheard_base]
-        kept = (one.goal for one in self._before.values() if not one.escorts)
-        far = (one.position for one in self._unheard.values())
-        closing = (at for posts, _ in self._request.memory.closing.values() for at in posts.values())
-        others = [self._team.base_position, *kept, *closing, *self._far.values(), *far]
-        return GapStops(self._roadmap, self._request, heard, others)
-
-    def _base_side(self, stops: GapStops) -> _Side:
+    def _base_side(self) -> _Side:
         """The base station and the unheard robots that were joined to it."""
         base = self._team.base_position
-        robots = {name: self._far[name] for name in stops.joined(base, self._far)}
+        robots = {name: self._far[name] for name in self._chains.joined(base, self._far)}
         ends = [at for name, at in robots.items() if self._is_standing(name)]
         if self._base is not None and self._base.missed_from:
             return _Side([base], robots, ends or [base], AT_BASE_M if not ends else math.inf)
         return _Side([base], robots, [base, *ends])
 
-    def _lead_to_base(self, stops: GapStops, person: Target, anchor: Point) -> Gap | None:
+    def _lead_to_base(self, person: Target, anchor: Point) -> Gap | None:
         """Post robots between a person of this side and the base station. Returns the gap, if there is one."""
         posted = [*self._posts.values()]
         base = self._team.base_position
         if self._base is None:
-            self._take(self._chain(stops, [anchor], [base, *posted]))
+            self._take(self._chain([anchor], [base, *posted]))
             return None
-        other = self._base_side(stops)
-        return self._close(stops, person, [anchor], other._replace(ends=[*other.ends, *posted]))
+        other = self._base_side()
+        return self._close(person, [anchor], other._replace(ends=[*other.ends, *posted]))
 
-    def _lead_to_person(self, stops: GapStops, person: Target, seed: str) -> Gap | None:
+    def _lead_to_person(self, person: Target, seed: str) -> Gap | None:
         """Post robots between the base station and the side of a person. Returns the gap, if there is one."""
         last = self._unheard[seed].position
-        robots = {name: self._far[name] for name in stops.joined(last, self._far)}
+        robots = {name: self._far[name] for name in self._chains.joined(last, self._far)}
         if not (ends := [at for name, at in robots.items() if self._is_standing(name)]):
             return None
         other = _Side([last], {name: at for name, at in robots.items() if name != seed}, ends)
-        return self._close(stops, person, [self._team.base_position, *self._posts.values()], other)
+        return self._close(person, [self._team.base_position, *self._posts.values()], other)
 
-    def _close(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> Gap | None:
+    def _close(self, person: Target, begins: Sequence[Point], other: _Side) -> Gap | None:
         """Decide whether this side closes a person's gap or waits for the ``other`` side, and assign the posts."""
-        if (own := self._choose_chain(stops, person, begins, other)) is None:
+        if (own := self._choose_chain(person, begins, other)) is None:
             return None
-        theirs = stops.chain(other.begins, [*begins, *self._free.values()], other.robots, {})
+        theirs = self._chains.chain(other.begins, [*begins, *self._free.values()], other.robots, {})
 
         # ``left_s`` is the time that the other side still needs; inf if it is not expected to come, or is overdue.
         passed_s = self._request.time_s - max(one.heard_s for one in self._request.unheard.values())
@@ -326,26 +234,27 @@ class _Mender:
             self._take(
                 GapChain({name: at for name, at in self._free.items() if at == theirs.end}, {}, theirs.end, True)
             )
-            self._take(self._chain(stops, begins, [theirs.end]))
+            self._take(self._chain(begins, [theirs.end]))
         else:
             self._take(own)
             self._closing |= {person.name: (own.posts, own.end)} if own.is_whole else {}
         return gap
 
-    def _choose_chain(self, stops: GapStops, person: Target, begins: Sequence[Point], other: _Side) -> GapChain | None:
+    def _choose_chain(self, person: Target, begins: Sequence[Point], other: _Side) -> GapChain | None:
         """The partition's chain. A chain that is begun is finished, even if the person has walked out of its reach."""
         is_cut_off_by_radio = self._base is not None and self._request.links.radio is not None
         if is_cut_off_by_radio and len(self._robots) == len(self._free) == 1:
             # A lone robot first regains the base station. Meanwhile the person is advised to follow.
             ((name, position),) = self._free.items()
-            post = stops.nearest_link(name, position, other.ends, (), other.within_m, begins)
-            if post and (quickest := stops.resume({name: post}, stops.nearest(post, other.ends), self._free)):
+            post = self._chains.nearest_link(name, position, other.ends, (), other.within_m, begins)
+            quickest = post and self._chains.resume({name: post}, self._chains.nearest(post, other.ends), self._free)
+            if quickest:
                 return quickest
 
-        own = self._chain(stops, begins, other.ends, other.within_m)
+        own = self._chain(begins, other.ends, other.within_m)
         posts, end = self._request.memory.closing.get(person.name, ({}, None))
         if posts and end is not None and end in other.ends and posts.keys() <= self._free.keys():
-            begun = stops.resume(posts, end, self._free)
+            begun = self._chains.resume(posts, end, self._free)
             longest_s = own.takes_s - RESUMES_S if own is not None and own.is_whole else math.inf
             if begun is not None and begun.takes_s < longest_s:
                 return begun
@@ -353,14 +262,12 @@ class _Mender:
         if own is None or own.is_whole or self._base is None or other.within_m < math.inf:
             return own
         # Robots that are too few are of most use at the base station's end, where its leader can add others.
-        outward = self._chain(stops, other.ends, begins)
+        outward = self._chain(other.ends, begins)
         return own if outward is None else outward._replace(end=own.end, is_whole=False)
 
-    def _chain(
-        self, stops: GapStops, begins: Sequence[Point], ends: Sequence[Point], within_m: float = math.inf
-    ) -> GapChain | None:
+    def _chain(self, begins: Sequence[Point], ends: Sequence[Point], within_m: float = math.inf) -> GapChain | None:
         kept = {name: one.goal for name, one in self._before.items() if not one.escorts}
-        return stops.chain(begins, ends, self._free, kept, within_m)
+        return self._chains.chain(begins, ends, self._free, kept, within_m)
 
     def _take(self, chain: GapChain | None) -> None:
         """Assign the posts of a chain. A relay that has time to spare stays where it is for now."""
@@ -375,57 +282,32 @@ class _Mender:
         """Whether a robot is on its way to a post that it was given for this gap."""
         return self._request.gap is not None and robot in self._before and self._before[robot].goal == post
 
-    def _rejoin(self, stops: GapStops) -> Mending:
+    def _rejoin(self) -> Mending:
         """The tasks of a partition without the base station or a person: each robot seeks the base station's side."""
-        _, _, ends, within_m = self._base_side(stops)
+        _, _, ends, within_m = self._base_side()
         for name, position in [*self._free.items()]:
             before = self._before.get(name)
-            if before is not None and before.insists and math.dist(before.goal, position) > AT_POST_M:
+            if before is not None and before.mode in RESTORING_MODES and math.dist(before.goal, position) > AT_POST_M:
                 self._take(GapChain({name: before.goal}, {}, ends[0], True))  # it was sent to close the gap
-            elif (post := stops.nearest_link(name, position, ends, self._posts.values(), within_m)) is not None:
+            elif (post := self._chains.nearest_link(name, position, ends, self._posts.values(), within_m)) is not None:
                 self._take(GapChain({name: post}, {}, ends[0], True))
-        return self._finish(Gap(position=stops.nearest(next(iter(self._robots.values()), ends[0]), ends)), ())
+        return self._finish(Gap(position=self._chains.nearest(next(iter(self._robots.values()), ends[0]), ends)), ())
 
     def _finish(self, gap: Gap, agents: Sequence[str]) -> Mending:
-        """Make the tasks from the assigned posts and escorts. Spares keep following their person, or stand by.
+        """The goals of all robots. Those without a post are spares, and stand by.
 
         A robot is told to reach its post even if links break, but only if it may drive without its leader.
         """
         insists = self._roadmap.briefing.drives_in_parts
-        posts = [close_gap(name, post, insists=insists) for name, post in self._posts.items()]
-        files = {one.escorts: [one] for one in self._escorts.values()}
-        most = count_escorts(self._roadmap) or math.inf
-        spares = []
-        for name in sorted(self._free, key=lambda one: self._before[one].behind if one in self._before else 0):
-            before = self._before.get(name)
-            if before is not None and (file := files.get(before.escorts)) and len(file) < most:
-                file.append(follow(name, file[0].goal, before.escorts, len(file)))
-            else:
-                goal = self._roadmap.park(name, self._robots[name])
-                spares.append(assign(name, Transition.GAP_LEFT, goal))
+        goals = {name: Goal(post, Mode.CLOSING_GAP, insists) for name, post in self._posts.items()}
+        for name, position in self._robots.items():
+            if name in self._request.homeward:
+                goals[name] = Goal(self._request.homeward[name], Mode.CHARGING)
+            elif name not in goals:
+                goals[name] = Goal(self._roadmap.park(name, position), Mode.STANDING_BY, is_spare=True)
 
-        homeward = [
-            send(name, at, self._request) for name, at in self._request.homeward.items() if name in self._robots
-        ]
-        followers = [one for file in files.values() for one in file[1:]]
         gap = structs.replace(gap, silent=list_silent(self._request, self._team), agents=tuple(agents))
-        return self._swap([*self._escorts.values(), *posts, *followers, *homeward, *spares], gap)
-
-    def _swap(self, tasks: Sequence[Assignment], gap: Gap) -> Mending:
-        """The result, with tasks swapped so that no two robots have to pass each other in a narrow corridor."""
-        heirs = find_task_swaps(tasks, self._request, self._roadmap.fleet)
-        swapped = (
-            structs.replace(task, robot=heir, goal=self._robots[heir] if task.escorts else task.goal)
-            if (heir := heirs.get(task.robot))
-            else task
-            for task in tasks
-        )
-        closing = {
-            person: ({heirs.get(name, name): post for name, post in posts.items()}, end)
-            for person, (posts, end) in self._closing.items()
-        }
-        gap = structs.replace(gap, closers=tuple(heirs.get(name, name) for name in gap.closers))
-        return Mending(tuple(swapped), doubt_closers(gap, self._request), closing)
+        return Mending(goals, gap, self._closing)
 
 
 def _closed_by(gap: Gap, chain: GapChain, takes_s: float, *, is_assumed: bool) -> Gap:

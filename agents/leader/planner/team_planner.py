@@ -21,17 +21,21 @@ from agents.belief.tracking.search_map import SearchMap
 from agents.belief.tracking.target import Target
 from agents.core.wording import describe_place
 from agents.leader.covering.covering import Covering
-from agents.leader.covering.memory import list_covered
+from agents.leader.covering.memory import list_in_contact
 from agents.leader.drives.detours import find_path
+from agents.leader.drives.stop_graph import StopGraph
 from agents.leader.planner.door_check import DoorCheck
+from agents.leader.planner.escorts import close_files
 from agents.leader.planner.expectation import expect_whereabouts
+from agents.leader.planner.gap import doubt_closers
 from agents.leader.planner.going_back import go_back
 from agents.leader.planner.leash import hold_on_leash
 from agents.leader.planner.mender import finish_closing
 from agents.leader.planner.plausibility import PlausibleRequest, make_plausible, nearest_free
 from agents.leader.planner.result import PlanResult, last_relay, with_sent_robots
-from agents.leader.planner.tasks import close_files, make_tasks, send
-from agents.leader.planner.unblocking import hand_over_posts, swap_posts
+from agents.leader.planner.search import plan_search
+from agents.leader.planner.tasks import make_gap_tasks, make_tasks, send
+from agents.leader.planner.unblocking import hand_over_posts, swap_closers, swap_posts
 from agents.leader.planner.who_plans import Choice, choose_planner, is_long_missed
 from agents.policies.assignment import Assignment, date_modes
 from agents.policies.checked_posts import ask_policy
@@ -41,8 +45,8 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from agents.policies.robot_modes import Mode
 from agents.policies.site import Site
-from agents.policies.situation import PlannedPosts, Situation
-from agents.policies.team_state import TeamState
+from agents.policies.situation import Situation
+from agents.policies.team_state import Planner
 from planning.arrays import Floats
 from planning.paths.reach_in_sight import time_in_sight
 from protocol.messages import Plan, Point, RobotTask
@@ -52,6 +56,9 @@ LONGEST_SIGHT_S: Final = 60.0
 
 NO_PLAN: Final = Plan(placements=(), edges=(), cost=0.0, relays_needed=0)
 """The empty plan. It stands for the previous plan if a gap opens before the first."""
+
+MODES: Final = {Planner.SEARCH: Mode.SEARCHING, Planner.POSTS: Mode.AT_POST, Planner.POLICY: Mode.DEPLOYED}
+"""Planner → the mode of the robots that drive to the goals of its plan."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -66,18 +73,15 @@ class Draft:
     """Who has given the goals."""
     result: PlanResult
     """The result as it stands."""
-    posts: PlannedPosts | None = None
-    """The planner's goals. None for the ladder and the mender, which give whole tasks."""
+    attended: Collection[str] = ()
+    """The persons beside whom the planner places robots itself."""
+    covered: Sequence[Floats] | None = None
+    """The groups of positions (m, 2) that the planner wants to stay covered; None: those of the persons in contact."""
 
     @property
     def request(self) -> PlanRequest:
         """The request that the plan answers."""
         return self.situation.plan_request
-
-    @property
-    def has_posts(self) -> bool:
-        """Whether the planner ``posts`` has given the goals."""
-        return self.posts is not None and self.choice.why.row.mode is Mode.AT_POST
 
     def with_tasks(self, tasks: tuple[Assignment, ...]) -> Draft:
         """The draft with other tasks."""
@@ -94,16 +98,25 @@ def swap_goals(planner: TeamPlanner, draft: Draft) -> Draft:
 
 def give_tasks(planner: TeamPlanner, draft: Draft) -> Draft:
     """Make the tasks, with escorts. No pass redirects a robot that an operator or an overdue battery has sent."""
-    assert draft.posts is not None
     plan = with_sent_robots(draft.result.plan, draft.sent)
-    tasks = make_tasks(planner.roadmap, draft.request, plan, draft.sent, draft.posts.attended, draft.choice.why)
+    tasks = make_tasks(planner.roadmap, draft.request, plan, draft.sent, draft.attended, MODES[draft.choice.planner])
     return replace(draft, result=replace(draft.result, plan=plan, tasks=tasks))
+
+
+def give_gap_tasks(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Make the tasks at a gap, with escorts."""
+    assert draft.choice.mending is not None
+    tasks = make_gap_tasks(planner.roadmap, draft.request, draft.choice.mending.goals)
+    return draft.with_tasks((*tasks, *(send(name, goal, draft.request) for name, goal in draft.sent.items())))
+
+
+def swap_gap_tasks(planner: TeamPlanner, draft: Draft) -> Draft:
+    """Swap the tasks of robots that cannot pass each other on their way to a gap."""
+    return replace(draft, result=swap_closers(draft.result, draft.request, planner.roadmap.fleet))
 
 
 def check_door(planner: TeamPlanner, draft: Draft) -> Draft:
     """Send a spare of the default policy to check a shut door. A robot that goes to charge is not sent."""
-    if draft.choice.state is TeamState.SEARCHING:
-        return draft
     return replace(draft, result=planner.door_check.send_spare(draft.request, draft.result))
 
 
@@ -115,7 +128,7 @@ def return_to_route(planner: TeamPlanner, draft: Draft) -> Draft:
 def hold_back(planner: TeamPlanner, draft: Draft) -> Draft:
     """Hold a robot before it loses a link. A returning robot is never held, but a robot with a low battery may be."""
     relays = [one.robot for one in draft.result.plan.relays]
-    covered = list_covered(draft.request, draft.posts.memory if draft.posts and draft.has_posts else None)
+    covered = list_in_contact(draft.request) if draft.covered is None else draft.covered
     return draft.with_tasks(hold_on_leash(planner.roadmap, draft.request, draft.result.tasks, relays, *covered))
 
 
@@ -128,7 +141,13 @@ Passes: TypeAlias = Mapping[str, Callable[["TeamPlanner", Draft], Draft]]
 """Passes in the order in which they run. The scenario key ``without`` switches a pass off by its name."""
 
 GOAL_PASSES: Final[Passes] = {"swap": swap_goals, "tasks": give_tasks, "door": check_door}
-"""The passes that turn a planner's goals into tasks."""
+"""The passes that turn the goals of a plan into tasks."""
+
+GAP_PASSES: Final[Mapping[Planner, Passes]] = {
+    Planner.MENDER: {"tasks": give_gap_tasks, "swap": swap_gap_tasks},
+    Planner.LADDER: {"tasks": give_gap_tasks},
+}
+"""The passes that take their place at a gap. The ladder's deadline is for one robot, so that robot keeps its goal."""
 
 LINK_PASSES: Final[Passes] = {"return": return_to_route, "leash": hold_back, "mender": finish_mending}
 """The passes that keep the links."""
@@ -146,7 +165,7 @@ class TeamPlanner:
 
     def __init__(self, roadmap: Roadmap) -> None:
         self.roadmap = roadmap
-        self.covering = Covering(roadmap)
+        self._covering = Covering(roadmap)
         self.door_check = DoorCheck(roadmap)
         self._team = roadmap.team
 
@@ -185,20 +204,21 @@ class TeamPlanner:
         """The draft with the goals of the planner that the partition's state selects."""
         roadmap = self.roadmap
         request = situation.plan_request
-        choice = choose_planner(roadmap, self.covering, request, situation.robots)
-        if choice.mending is not None:  # the ladder and the mender keep the previous plan
-            tasks, gap, closing = choice.mending
-            tasks += tuple(send(name, goal, request) for name, goal in sent.items())
-            memory = replace(choice.memory, closing=closing)
-            result = PlanResult(request.previous or NO_PLAN, None, memory=memory, tasks=tasks, gap=gap)
+        stops = StopGraph(roadmap, request)
+        choice = choose_planner(stops, situation.robots)
+        memory = replace(request.memory, progress=choice.progress)
+        if (mending := choice.mending) is not None:  # the ladder and the mender keep the previous plan
+            memory = replace(memory, closing=mending.closing)
+            result = PlanResult(request.previous or NO_PLAN, None, memory=memory, gap=mending.gap)
             return Draft(situation, sent, choice, result)
 
-        memory = replace(choice.memory, closing={}, of_policy=None)
-        if choice.why.row.mode is Mode.SEARCHING:
+        memory = replace(memory, closing={}, of_policy=None)
+        covered = None
+        if choice.planner is Planner.SEARCH:
             keeps_relays = request.has_contact or not is_long_missed(roadmap, request)
-            posts = self.site.search(situation, keeps_relays=keeps_relays)
-        elif choice.why.row.mode is Mode.AT_POST:
-            posts = self.covering.plan(situation)
+            posts = plan_search(stops, situation, keeps_relays=keeps_relays)
+        elif choice.planner is Planner.POSTS:
+            posts, covered = self._covering.plan(stops, situation.robots)
             memory = replace(memory, of_posts=posts.memory)
         else:
             posts = ask_policy(self.policy, self.site, situation, moves_kept_goals=roadmap.runs("swap"))
@@ -207,11 +227,13 @@ class TeamPlanner:
         plan = posts.plan
         in_sight_s = min(_time_in_sight(roadmap, plan.for_person(one.name), request, one) for one in request.targets)
         plan = _without_last_link(plan, request)
-        result = PlanResult(plan, None, costs=posts.costs, in_sight_s=in_sight_s, memory=memory)
-        return Draft(situation, sent, choice, result, posts)
+        result = PlanResult(
+            plan, None, short_moves=posts.short_moves, costs=posts.costs, in_sight_s=in_sight_s, memory=memory
+        )
+        return Draft(situation, sent, choice, result, posts.attended, covered)
 
     def _list_passes(self, draft: Draft) -> Passes:
-        goal_passes = {} if draft.posts is None else GOAL_PASSES
+        goal_passes = GAP_PASSES.get(draft.choice.planner, GOAL_PASSES)
         link_passes = LINK_PASSES if _are_links_checked(self.roadmap, draft) else {}
         return {**goal_passes, **link_passes}
 
@@ -230,7 +252,8 @@ class TeamPlanner:
             tasks = tuple(structs.replace(one, ignores_links=not one.is_first_escort) for one in tasks)
 
         tasks = date_modes(tasks, request.assignments, request.time_s)
-        return replace(draft.result, tasks=tasks, paths=self._find_paths(tasks, request))
+        gap = draft.result.gap and doubt_closers(draft.result.gap, request)
+        return replace(draft.result, tasks=tasks, gap=gap, paths=self._find_paths(tasks, request))
 
     def situation_of(self, request: PlanRequest) -> Situation:
         """What :meth:`plan` would tell the policy."""
@@ -321,7 +344,8 @@ def _are_links_checked(roadmap: Roadmap, draft: Draft) -> bool:
     With radio links, every plan is checked. With links by sight, only the goals of the planner ``posts`` are checked.
     """
     request = draft.request
-    return roadmap.team.base not in request.unheard and (request.links.radio is not None or draft.has_posts)
+    has_posts = draft.choice.planner is Planner.POSTS
+    return roadmap.team.base not in request.unheard and (request.links.radio is not None or has_posts)
 
 
 def _time_in_sight(roadmap: Roadmap, plan: Plan, request: PlanRequest, target: Target) -> float:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from itertools import permutations
 from typing import Final
 
@@ -16,7 +17,8 @@ from scipy.optimize import linear_sum_assignment
 from scipy.spatial.distance import cdist
 
 from agents.leader.drives.detours import Blocked, find_detours
-from agents.leader.planner.tasks import drive_m, locate
+from agents.leader.drives.travel_time import drive_m
+from agents.leader.planner.result import PlanResult
 from agents.policies.fleet import Fleet, RobotKind
 from agents.policies.request import PlanRequest
 from planning.arrays import Floats
@@ -82,12 +84,31 @@ def swap_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
     return _with_heirs(plan, heirs) if heirs else plan
 
 
+def swap_closers(result: PlanResult, request: PlanRequest, fleet: Fleet) -> PlanResult:
+    """The result of a plan that closes a gap, with swapped tasks wherever two robots could not pass each other."""
+    assert result.gap is not None
+    heirs = find_task_swaps([one for one in result.tasks if one.robot not in request.sent], request, fleet)
+
+    swapped = tuple(
+        structs.replace(task, robot=heir, goal=request.onset.places[heir] if task.escorts else task.goal)
+        if (heir := heirs.get(task.robot))
+        else task
+        for task in result.tasks
+    )
+    closing = {
+        person: ({heirs.get(name, name): post for name, post in posts.items()}, end)
+        for person, (posts, end) in result.memory.closing.items()
+    }
+    gap = structs.replace(result.gap, closers=tuple(heirs.get(name, name) for name in result.gap.closers))
+    return replace(result, tasks=swapped, gap=gap, memory=replace(result.memory, closing=closing))
+
+
 def find_task_swaps(tasks: Sequence[RobotTask], request: PlanRequest, fleet: Fleet) -> dict[str, str]:
     """The swaps among the tasks that close a gap: each robot that gives its task away → the robot that takes it.
 
     An escort's goal is its person. No robots swap if an escort would hand over to a slower robot.
     """
-    persons = {one.name: locate(one) for one in request.targets if one.position}
+    persons = {one.name: one.next_position for one in request.targets if one.position}
     heirs = _find_heirs({one.robot: persons.get(one.escorts or "", one.goal) for one in tasks}, request, fleet)
     escorts = (one.robot for one in tasks if one.escorts and one.robot in heirs)
     return {} if any(fleet[heirs[name]].speed_m_s < fleet[name].speed_m_s for name in escorts) else heirs

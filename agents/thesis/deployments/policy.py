@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from agents.leader.drives.stop_graph import StopGraph
+from agents.leader.planner.search import plan_search
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Situation
 from agents.thesis.deployments.of_roadmap import deployments_of
@@ -24,7 +26,7 @@ class WholeDeployments:
         previous = situation.previous
         stands = previous is not None and previous.serves and len(situation.relays) == len(previous.relays)
         if request.memory.search_map is not None and stands and situation.robots:
-            return self._site.search(situation, keeps_relays=True)
+            return plan_search(StopGraph(self._site.roadmap, request), situation, keeps_relays=True)
 
         links = request.links
         arguments = (situation.whereabouts, situation.robots, previous, situation.obstacles)

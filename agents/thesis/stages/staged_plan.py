@@ -20,10 +20,10 @@ from protocol.messages import Plan, Point
 
 def plan_motion(planner: TeamPlanner, draft: Draft) -> Draft:
     """Add the certified motion to the goals. That motion keeps the links, so no other pass is needed."""
-    assert isinstance(planner, StagedPlanner) and draft.posts is not None
+    assert isinstance(planner, StagedPlanner)
     goals = draft.result
     base = planner.site.base
-    result = _plan_stages(planner.motions, base, draft.situation, goals.plan, draft.sent, draft.posts.short_moves)
+    result = _plan_stages(planner.motions, base, draft.situation, goals.plan, draft.sent, goals.short_moves)
     return replace(draft, result=replace(result, costs=goals.costs, in_sight_s=goals.in_sight_s, memory=goals.memory))
 
 
@@ -45,7 +45,7 @@ class StagedPlanner(TeamPlanner):
         _ = self.motions, self.policy
 
     def _list_passes(self, draft: Draft) -> Passes:
-        return {} if draft.posts is None else {"motion": plan_motion}
+        return {"motion": plan_motion} if draft.choice.mending is None else {}
 
     def _make_plausible(self, request: PlanRequest) -> PlausibleRequest:
         return make_plausible(request, self.roadmap, self.motions.clear)

@@ -9,7 +9,6 @@ import pytest
 from agents.core.naming import PERSONS, Naming
 from agents.core.wording import describe_hold_up
 from agents.leader.planner.going_back import send_back
-from agents.policies.robot_modes import Transition
 from agents.reporting.concerns import chain_concerns
 from agents.reporting.open_calls import alarm_of
 from protocol.messages import DrivingReport, OpenCall
@@ -40,7 +39,7 @@ def test_in_a_crew_only_the_robot_is_no_person() -> None:
 
 
 def test_reasons_name_the_robot_and_leave_a_rooms_name() -> None:
-    assert send_back("robot1", Transition.ROUTE_FAILED, (0.0, 0.0), "agent", UNNAMED).reason.endswith("of the agent")
+    assert send_back("robot1", (0.0, 0.0), "agent", UNNAMED).reason.endswith("of the agent")
     waits = DrivingReport(activity="waiting", limit="person", waits_for="agent")
     text = describe_hold_up("robot1", waits, "the person's office", naming=UNNAMED)
     assert text == "robot1 waits for the agent in the person's office"

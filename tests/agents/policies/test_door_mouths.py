@@ -9,14 +9,15 @@ import pytest
 import shapely
 
 from agents.belief.links.link_margins import Margins, Reading
+from agents.leader.drives.stop_graph import StopGraph
 from agents.leader.foresight.uncrossing import uncross
-from agents.leader.planner.gap_stops import GapStops
+from agents.leader.planner.gap_chains import GapChains
 from agents.leader.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies import Posts, Site, Situation
 from agents.policies.assignment import assign
 from agents.policies.checked_posts import ask_policy
-from agents.policies.robot_modes import Transition
+from agents.policies.robot_modes import Mode
 from agents.policies.whereabouts import announce
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
@@ -99,9 +100,7 @@ def test_a_robot_that_may_not_drive_beyond_the_door_waits_in_front_of_it(start):
     here = (BASE, start)
     broken = (BASE, (5.0, 4.6 - start[1]))  # the belief changes halfway, just beyond the door
     request = replace(request, margins=Margins(readings=(Reading(here, here, 40.0), Reading(broken, broken, -20.0))))
-    goal = hold_on_leash(team.roadmap, request, [assign("robot1", Transition.POLICY_PLANS, (5.0, 5.0))], ["robot1"])[
-        0
-    ].goal
+    goal = hold_on_leash(team.roadmap, request, [assign("robot1", Mode.DEPLOYED, (5.0, 5.0))], ["robot1"])[0].goal
     assert goal[1] < 2.0 and not bars(goal)
 
 
@@ -109,7 +108,7 @@ def test_a_gap_is_closed_without_a_robot_in_the_door():
     team = team_of()
     robots = {"robot1": IN_DOOR, "robot2": (3.0, 1.0)}
     request = make_request(team, stand(BASE, **robots), [PERSON])
-    chain = GapStops(team.roadmap, request, [BASE, *robots.values()], [PERSON]).chain([BASE], [PERSON], robots, {})
+    chain = GapChains(StopGraph(team.roadmap, request)).chain([BASE], [PERSON], robots, {})
     assert chain.is_whole and not any(map(bars, chain.posts.values()))
 
 

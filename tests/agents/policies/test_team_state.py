@@ -4,7 +4,7 @@ from itertools import product
 
 import pytest
 
-from agents.policies.team_state import DUTIES, RUNGS, Facts, TeamState, next_state
+from agents.policies.team_state import DUTIES, RUNGS, Facts, Planner, TeamState, next_state, select_planner
 
 SERVING, SEARCHING, MENDING = DUTIES
 MENDING_FIRST, RETURNING_SECOND, RETURNING_FIRST, MENDING_SECOND, GOING_HOME, WITHOUT_BASE = RUNGS
@@ -18,7 +18,8 @@ TRANSITIONS = [
     (TeamState, "can_mend is_person_lost", MENDING),
     (DUTIES, "is_route_weak", SERVING),
     (DUTIES, "is_cut_off can_mend", MENDING_FIRST),
-    (DUTIES, "is_cut_off has_driven_out", RETURNING_FIRST),
+    (DUTIES, "is_cut_off has_driven_out is_mending_hopeless", RETURNING_FIRST),
+    (DUTIES, "is_cut_off is_mending_hopeless", RETURNING_SECOND),
     ([MENDING_FIRST], "is_cut_off has_rung_failed can_go_home", RETURNING_SECOND),
     ([RETURNING_FIRST], "is_cut_off has_rung_failed can_go_home", MENDING_SECOND),
     (LAST_TRIES, "is_cut_off has_rung_failed can_go_home", GOING_HOME),
@@ -58,3 +59,21 @@ def test_a_partition_mends_and_returns_before_it_goes_home(has_driven_out, tries
         walked.append(next_state(walked[-1], facts))
 
     assert walked == [SERVING, *tries, GOING_HOME]
+
+
+@pytest.mark.parametrize(
+    ("states", "true", "planner"),
+    [
+        ([SERVING], "", Planner.POLICY),
+        ([SERVING], "takes_posts", Planner.POSTS),
+        ([SEARCHING], "is_person_lost takes_posts", Planner.SEARCH),
+        ([MENDING, MENDING_FIRST, MENDING_SECOND], "can_mend is_person_lost is_stranded", Planner.MENDER),
+        ([RETURNING_FIRST, RETURNING_SECOND, GOING_HOME], "is_cut_off can_mend", Planner.LADDER),
+        (TRYING, "is_route_weak takes_posts", Planner.POSTS),
+        ([WITHOUT_BASE], "is_cut_off can_mend is_stranded", Planner.LADDER),
+        ([WITHOUT_BASE], "is_cut_off can_mend", Planner.POLICY),
+    ],
+)
+def test_the_state_selects_the_planner(states, true, planner):
+    facts = Facts(**dict.fromkeys(true.split(), True))
+    assert {select_planner(one, facts) for one in states} == {planner}

@@ -36,14 +36,15 @@ def test_a_person_who_hides_unexplored_floor_does_not_wait_in_vain(
     def expect_s(request, strides, head_start_s=0.0):
         return [break_after_waiting_s if head_start_s else 3.0] * len(strides)
 
-    breaks = SimpleNamespace(expect_s=expect_s, is_at_frontier=lambda _: is_at_frontier)
+    breaks = SimpleNamespace(
+        expect_s=expect_s, is_at_frontier=lambda _: is_at_frontier, time_arrival_s=lambda _: robot_m / 1.5
+    )
     no_sight = Mock(**{"direct.return_value": False, "sight.space.distance_m": math.dist})
     request = SimpleNamespace(
         position=(10.0, 0.0),
         person=SimpleNamespace(ranged_by=ranged_by),
         members=[MemberCourse([(0.0, 0.0)]), MemberCourse([(10.0 - robot_m, 0.0)])],
         links=no_sight,
-        robot_speed_m_s=1.5,
     )
 
     assert choose_pace(breaks, request, "wait", None).counsel == counsel

@@ -15,7 +15,7 @@ from agents.leader.covering.memory import recall
 from agents.leader.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies.assignment import assign
-from agents.policies.robot_modes import Transition
+from agents.policies.robot_modes import Mode
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import find_scenario
 from launcher.simulate.virtual_team import simulate
@@ -82,7 +82,7 @@ def test_a_robot_keeps_the_way_back_of_a_person_who_has_just_lost_contact(team):
 
     linked = find(None, 0.0, GOAL, True)
     request = make_request(team, stand(BASE, robot1=(21.3, 1.5)), [GOAL])
-    task = assign("robot1", Transition.POLICY_PLANS, (5.0, 1.5))
+    task = assign("robot1", Mode.DEPLOYED, (5.0, 1.5))
     (soon,), (late,) = (
         hold_on_leash(team.roadmap, request, [task], (), *find(linked, now_s, (3.0, 1.5), False).kept)
         for now_s in (2.0, 15.0)
@@ -104,7 +104,7 @@ def test_a_person_whom_a_failed_link_has_sent_back_still_wants_to_go_on(team, fa
 @pytest.mark.parametrize(("goal", "is_held"), [((22.5, 1.5), False), ((22.5, 20.0), True)])
 def test_a_robot_on_a_failing_link_may_drive_only_to_a_good_one(team, goal, is_held):
     ends = (BASE, (22.5, 8.0))
-    task = assign("robot1", Transition.POLICY_PLANS, goal)
+    task = assign("robot1", Mode.DEPLOYED, goal)
     margins = Margins("base", {frozenset(("base", "robot1")): 1.0}, readings=(Reading(ends, ends, 1.0),))
     request = replace(make_request(team, stand(BASE, robot1=ends[1]), [GOAL]), margins=margins)
     assert (hold_on_leash(team.roadmap, request, [task], ["robot1"]) != (task,)) == is_held

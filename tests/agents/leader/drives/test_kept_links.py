@@ -7,12 +7,14 @@ import numpy as np
 import pytest
 
 from agents.belief.links.link_margins import Margins, Reading
+from agents.belief.links.silences import Unheard
 from agents.leader.drives.kept_links import KeptLinks, find_break, find_step_m
-from agents.leader.planner.gap_stops import GapStops
+from agents.leader.drives.stop_graph import StopGraph
+from agents.leader.planner.gap_chains import GapChains
 from agents.leader.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies.assignment import assign
-from agents.policies.robot_modes import Transition
+from agents.policies.robot_modes import Mode
 from planning.environment import Environment
 from tests.agents.leader.covering.corner_floor import BASE
 from tests.agents.leader.planner.radio_requests import GONE_DB, RADIO, WALK, cast
@@ -20,7 +22,7 @@ from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
 from tests.plan_requests import make_request
 
-WHY = Transition.POLICY_PLANS
+WHY = Mode.DEPLOYED
 
 
 def with_readings(request, margins_db, base=BASE):
@@ -94,7 +96,8 @@ def test_a_gap_is_closed_from_the_side_to_which_the_leash_lets_the_closer_drive(
     team = Casting(make_mission(base, (20.0, 2.4), [robot], radio=RADIO, robot_speed_m_s=2.0), floor)
     for weak_db, end in ((40.0, ends[1]), (GONE_DB, ends[0])):
         request = with_readings(make_request(team, stand(base, robot1=robot), ends[:1]), {26.0: weak_db}, base)
-        chain = GapStops(team.roadmap, request, [base, robot], ends).chain([base], ends, {"robot1": robot}, {})
+        request = replace(request, unheard={name: Unheard(at, 0.0, at) for name, at in zip("ab", ends, strict=True)})
+        chain = GapChains(StopGraph(team.roadmap, request)).chain([base], ends, {"robot1": robot}, {})
         assert chain.is_whole and chain.end == end
 
 

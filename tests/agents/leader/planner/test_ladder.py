@@ -12,11 +12,13 @@ from agents.belief.links.link_margins import Margins
 from agents.belief.links.silences import Unheard
 from agents.belief.tracking.target import Target
 from agents.core.gap_text import advise_at_gap
+from agents.leader.drives.stop_graph import StopGraph
+from agents.leader.planner.gap import doubt_closers
 from agents.leader.planner.who_plans import choose_planner
 from agents.peer.composition import Casting
 from agents.policies.assignment import assign
 from agents.policies.request import PlanMemory
-from agents.policies.robot_modes import OUTAGE_S, Transition
+from agents.policies.robot_modes import OUTAGE_S, Mode
 from agents.policies.team_state import Progress, TeamState
 from planning.environment import Environment
 from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
@@ -40,10 +42,10 @@ def cast(**settings):
 
 
 def climb(team, request):
-    """The tasks of the ladder or the mender, and the partition's next state."""
+    """The goals of the ladder or the mender, and the partition's next state."""
     robots = {name: at for name, at in request.onset.places.items() if name != "base"}
-    choice = choose_planner(team.roadmap, team.team_planner().covering, request, robots)
-    return choice.mending, choice.memory.progress
+    _, progress, mending = choose_planner(StopGraph(team.roadmap, request), robots)
+    return mending and mending._replace(gap=doubt_closers(mending.gap, request)), progress
 
 
 def name_rung(rung):
@@ -67,10 +69,10 @@ def drive_unheard(team, robots, until_s, stuck=(), targets=(), step_s=0.5):
         if mending is None:  # the policy plans again
             yield rung, None, robots
             return
-        for task in (one for one in mending.tasks if one.robot not in stuck):
+        for name in mending.goals.keys() - {*stuck}:
             paths = team.roadmap.graph.geodesics
-            path = paths.path(paths.nearest(robots[task.robot]), paths.nearest(task.goal))
-            robots = robots | {task.robot: tuple(walk(path, np.array([step_s]))[0].tolist())}
+            path = paths.path(paths.nearest(robots[name]), paths.nearest(mending.goals[name].position))
+            robots = robots | {name: tuple(walk(path, np.array([step_s]))[0].tolist())}
         yield rung, mending.gap, robots
 
 
@@ -105,13 +107,13 @@ def test_one_packet_does_not_end_the_ladder(steady, goes_on):
     assert climb(team, request)[1] == (rung if goes_on else Progress(TeamState.SEARCHING))
 
 
-@pytest.mark.parametrize(("why", "then"), [(Transition.GAP_OPEN, "mending"), (Transition.POLICY_PLANS, "returning")])
-def test_a_robot_that_hears_the_base_station_for_a_moment_goes_on_closing_the_gap(why, then):
+@pytest.mark.parametrize(("mode", "then"), [(Mode.CLOSING_GAP, "mending"), (Mode.DEPLOYED, "returning")])
+def test_a_robot_that_hears_the_base_station_for_a_moment_goes_on_closing_the_gap(mode, then):
     """Its last good place was good by a relay that has died. Once the gap is closed, a new break starts anew."""
     team = cast(radio=RADIO)
     rung = Progress(TeamState.MENDING_FIRST, until_s=9.0)
     heard = make_request(team, stand(BASE, robot1=GOOD), time_s=5.0, memory=PlanMemory(progress=rung))
-    heard = replace(heard, tasks=(assign("robot1", why, BASE),), margins=Margins(good_places={"robot1": FAR}))
+    heard = replace(heard, tasks=(assign("robot1", mode, BASE),), margins=Margins(good_places={"robot1": FAR}))
     unheard = {"base": Unheard(BASE, 5.0, BASE)}
     again = replace(heard, time_s=6.0, unheard=unheard, memory=PlanMemory(progress=climb(team, heard)[1]))
     assert name_rung(climb(team, again)[1]) == then
@@ -208,5 +210,5 @@ def test_a_robot_that_goes_back_does_not_keep_the_links_that_the_model_gives_it(
         request = make_request(
             team, stand(BASE, robot1=FAR), unheard=unheard, time_s=1.0, memory=PlanMemory(progress=rung)
         )
-        (task,) = climb(team, request)[0].tasks
+        (task,) = team.team_planner().plan(request).tasks
         assert (task.goal, task.insists, task.ignores_links) == (rung.goal, True, True)

@@ -13,7 +13,7 @@ from agents.leader.planner.going_back import go_back
 from agents.leader.planner.leash import hold_on_leash
 from agents.peer.composition import Casting
 from agents.policies.assignment import assign
-from agents.policies.robot_modes import Mode, Transition
+from agents.policies.robot_modes import Mode
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
 from tests.agents.belief.links.measured_team import MeasuredTeam
@@ -29,8 +29,8 @@ AGENT = (6.0, 12.5)
 ONLY_ROUTE = {"base robot1": 25.0, "base robot2": 40.0, "robot1 agent": 10.0}
 GONE_DB = -20.0
 
-LEAVES = assign("robot1", Transition.NO_SPARE_ESCORT, (16.0, 1.5))
-MOVES_UP = assign("robot1", Transition.NO_SPARE_ESCORT, (15.0, 12.5))
+LEAVES = assign("robot1", Mode.AT_POST, (16.0, 1.5))
+MOVES_UP = assign("robot1", Mode.AT_POST, (15.0, 12.5))
 
 
 def cast(speed_m_s):
@@ -126,7 +126,7 @@ def test_in_a_crew_a_robot_stays_for_the_second_agent_unless_the_first_has_lost_
 def test_a_robot_does_not_leave_one_agent_to_escort_another_whose_link_was_never_measured(team, ask):
     request = ask(3.0, ONLY_ROUTE)
     request = replace(request, targets=(Target(name="anna", announced_path=(LEAVES.goal,)), request.target))
-    escorts = [assign("robot1", Transition.PERSON_NEAR, CORNER, escorts=name) for name in ("anna", "agent")]
+    escorts = [assign("robot1", Mode.ESCORTING, CORNER, escorts=name) for name in ("anna", "agent")]
     assert [leash(team, request, one).mode for one in escorts] == [Mode.HELD, Mode.ESCORTING]
 
 
@@ -142,7 +142,7 @@ def test_a_robot_returns_after_a_break_only_if_it_has_driven_away(team, ask, pos
 def test_a_robot_on_its_way_back_goes_on_until_the_route_is_good(team, ask, margin_db, returns):
     ask(3.0, ONLY_ROUTE)
     ask(1.0, ONLY_ROUTE | {"robot1 agent": GONE_DB}, (22.5, 9.0))
-    back = (assign("robot1", Transition.ROUTE_FAILED, CORNER),)
+    back = (assign("robot1", Mode.RETURNING, CORNER),)
     request = ask(1.0, ONLY_ROUTE | {"robot1 agent": margin_db}, (22.5, 10.0), tasks=back)
     assert (go_back(team.roadmap, request, [LEAVES])[0].mode is Mode.RETURNING) == returns
 
@@ -161,7 +161,7 @@ def test_a_robot_that_is_back_waits_for_the_agent_for_a_while(team, ask, lost_s,
     chain = {"base robot2": 30.0, "robot2 robot1": 20.0, "robot1 agent": 10.0}
     ask(3.0, chain)
     unheard = {"robot2": Unheard((10.0, 1.5), 3.0, (10.0, 1.5))} if has_died else {}
-    back = (assign("robot1", Transition.ROUTE_FAILED, CORNER),)
+    back = (assign("robot1", Mode.RETURNING, CORNER),)
     request = ask(lost_s, chain | {"robot1 agent": GONE_DB}, agent=agent, tasks=back, unheard=unheard)
     failures = {"agent": LinkFailure(AGENT, (), 3.0, 3.0)}
     request = replace(request, margins=replace(request.margins, failures=failures))

@@ -11,14 +11,14 @@ from agents.belief.links.silences import Unheard
 from agents.belief.tracking.target import Target
 from agents.core.optional_planners import OPTIONAL_PLANNERS
 from agents.core.plug_ins import PolicyChoice
-from agents.leader.planner.mender import close_gap
-from agents.leader.planner.tasks import count_escorts
+from agents.leader.planner.escorts import count_escorts
 from agents.leader.planner.team_planner import GOAL_PASSES, LINK_PASSES
 from agents.mapping.map_tables import Atlas
 from agents.peer.composition import Casting
 from agents.policies import Posts, robot_modes
+from agents.policies.assignment import assign
 from agents.policies.request import PlanMemory
-from agents.policies.robot_modes import DOOR_WAITS_S, Transition
+from agents.policies.robot_modes import DOOR_WAITS_S, Mode
 from agents.policies.team_state import Progress, TeamState
 from planning.environment import Environment
 from protocol.messages import MapCorrections
@@ -132,7 +132,7 @@ def gap_unfinished(without):
     watch.measure(3.0, {"base robot1": 11.0}, robot1=(15.0, 1.5))
     watch.measure(2.0, {"base robot1": GONE_DB}, ["base"])
     margins = watch.measure(1.0, {"base robot1": 1.0}, robot1=(14.0, 1.5))
-    return team.team_planner(), ask(team, watch, margins, tasks=(close_gap("robot1", (9.0, 1.5), insists=False),))
+    return team.team_planner(), ask(team, watch, margins, tasks=(assign("robot1", Mode.CLOSING_GAP, (9.0, 1.5)),))
 
 
 SCENES = {
@@ -163,7 +163,7 @@ def test_the_manual_lists_every_source_and_the_passes_in_their_order():
     names = [name for row in rows for name in re.findall(r"`(\w+)`", row[1])]
     passes = [name for name in (*GOAL_PASSES, *LINK_PASSES) if name != "tasks"]
 
-    assert {*names} == {"swap", *(one.row.source for one in Transition)}
+    assert {*names} == {"swap", *(one.source for one in Mode)}
     assert (
         tuple(dict.fromkeys(one for one in names if one not in ("policy", "operator", "battery"))) == OPTIONAL_PLANNERS
     )
@@ -175,8 +175,6 @@ def test_the_manual_lists_every_source_and_the_passes_in_their_order():
     [
         "stalled for {STALLED_S:g} s ({STALLED_BY_SIGHT_S:g} s for",
         "lost for {SEARCH.pursued_s:g} s",
-        "within the last {STAYS_S:g} s ({STAYS_BY_SIGHT_S:g} s by sight)",
-        "far from the person for {HELD_S:g} s ({HELD_WITH_SPARE_S:g} s while",
         "shut for {DOOR_WAITS_S:g} s",
         "to look, for up to {CHECKS_S:g} s",
         "go back for {RETURNS_S:g} s and a short drive; for an agent's route, up to {AWAITS_PERSON_S:g} s",
@@ -286,19 +284,19 @@ def test_a_later_pass_overrules_an_earlier_step(scene, order):
 
 
 @pytest.mark.parametrize("without", [(), OPTIONAL_PLANNERS], ids=["all on", "all off"])
-@pytest.mark.parametrize(("recalled", "why"), [((), Transition.ORDERED), (("robot1",), Transition.BATTERY_OVERDUE)])
+@pytest.mark.parametrize(("recalled", "mode"), [((), Mode.SENT), (("robot1",), Mode.RECALLED)])
 @pytest.mark.parametrize("scene", SCENES)
-def test_no_step_takes_a_robot_that_an_operator_or_an_overdue_battery_has_sent(scene, recalled, why, without):
+def test_no_step_takes_a_robot_that_an_operator_or_an_overdue_battery_has_sent(scene, recalled, mode, without):
     goal = (3.0, 1.0)
     tasks = tasks_in(scene, without, sent={"robot1": goal}, recalled=frozenset(recalled))
-    assert [(one.why, one.goal) for one in tasks if one.robot == "robot1"] == [(why, goal)]
+    assert [(one.mode, one.goal) for one in tasks if one.robot == "robot1"] == [(mode, goal)]
 
 
 @pytest.mark.parametrize("without", [("leash",), OPTIONAL_PLANNERS], ids=["leash off", "all off"])
 @pytest.mark.parametrize("scene", [door_shut, route_failed, gap_unfinished])
 def test_no_later_pass_but_the_leash_takes_a_robot_with_a_low_battery(scene, without):
     tasks = tasks_in(scene, without, homeward={"robot1": CHARGER})
-    assert [one.why for one in tasks if one.robot == "robot1"] == [Transition.BATTERY_LOW]
+    assert [one.mode for one in tasks if one.robot == "robot1"] == [Mode.CHARGING]
 
 
 @pytest.mark.parametrize(("without", "source"), [((), "leash"), (("leash",), "battery")])

@@ -72,7 +72,7 @@ def test_a_closer_and_an_escort_swap_if_they_would_meet_on_the_way_round_a_dead_
     graph = CompiledMap(ring, "inflection", CLEAR_M, containing=(1.0, 0.75)).point_placements(None)
     places = {"robot1": (3.0, 9.25), "robot2": (9.0, 9.25)}
     fleet = dict.fromkeys(places, RobotKind(2.0, CLEAR_M, 0.0, graph))
-    person = SimpleNamespace(name="agent", position=(5.5, 9.25), track=None)
+    person = SimpleNamespace(name="agent", position=(5.5, 9.25), next_position=(5.5, 9.25))
     tasks = [RobotTask(robot="robot1", goal=(2.0, 0.75)), RobotTask(robot="robot2", goal=(9.0, 9.25), escorts="agent")]
 
     def swaps(*blocked):

@@ -13,20 +13,18 @@ from agents.belief.links.silences import Unheard
 from agents.belief.locating.target_set import describe
 from agents.belief.tracking.target import Target
 from agents.belief.tracking.track import ParticleTrack
-from agents.leader.covering.covering import Covering, is_left_behind
+from agents.leader.node_drops import is_left_behind
 from agents.leader.planner.going_back import find_good_place, has_driven_out
 from agents.leader.planner.leash import hold_on_leash
-from agents.leader.planner.mender import close_gap
 from agents.policies.assignment import assign, rebuild
-from agents.policies.request import PlanMemory
-from agents.policies.robot_modes import STAYS_S, Mode, Transition
+from agents.policies.robot_modes import Mode
 from tests.agents.belief.links.measured_team import MeasuredTeam
 from tests.agents.leader.covering.corner_floor import BASE, CORNER, GOAL
 from tests.agents.leader.planner.radio_requests import GONE_DB, WALK, ask, at_starts, cast
 from tests.agents.thesis.stages.planned_motions import stand
 from tests.plan_requests import make_request
 
-ONWARD = assign("robot1", Transition.POLICY_PLANS, (22.0, 1.5))
+ONWARD = assign("robot1", Mode.DEPLOYED, (22.0, 1.5))
 
 
 @pytest.fixture(scope="module")
@@ -44,20 +42,6 @@ def test_no_feature_switches_posts_and_leash_off(feature):
     assert all(one.ignores_links and one.reason for one in tasks) and any(CORNER.sees(one.goal, GOAL) for one in tasks)
 
 
-def test_a_new_leader_keeps_the_posts_for_a_while_also_on_another_map():
-    team = cast(speed_m_s=2.0)
-    memory = PlanMemory()
-    sources = []
-    planner = team.team_planner()
-    tasks = (structs.replace(ONWARD.message, source="posts"),)
-    for time_s in (0.0, STAYS_S - 1.0, STAYS_S + 1.0):
-        result = planner.plan(at_starts(team, tasks=tasks, memory=memory, time_s=time_s))
-        tasks = result.tasks
-        memory = result.memory.on_another_map
-        sources.append({one.source for one in tasks})
-    assert sources == [{"posts"}, {"posts"}, {"policy"}]
-
-
 def test_an_overdue_robot_drives_as_one_that_is_sent_and_names_its_battery(team):
     request = at_starts(team, sent={"robot1": (2.0, 2.0)})
     sent, recalled = (
@@ -65,8 +49,8 @@ def test_an_overdue_robot_drives_as_one_that_is_sent_and_names_its_battery(team)
         for one in (request, replace(request, recalled=frozenset({"robot1"})))
     )
     assert (sent.source, recalled.source) == ("operator", "battery")
-    assert structs.replace(recalled.message, source=sent.source, reason=sent.reason) == sent.message
-    assert rebuild(recalled.message, 0.0).why is Transition.BATTERY_OVERDUE
+    assert structs.replace(recalled, mode=sent.mode, source=sent.source, reason=sent.reason) == sent
+    assert rebuild(recalled.message, 0.0).mode is Mode.RECALLED
 
 
 def test_a_relay_that_has_to_charge_waits_for_its_relief(team):
@@ -160,10 +144,7 @@ def test_a_robot_that_takes_no_part_in_the_plan_still_relays_and_is_not_left_beh
     margins = watch.measure(3.0, {"base robot1": 25.0, "robot1 robot2": 25.0}, **places)
     for robot, source in (("robot1", "leash"), ("robot2", "policy")):
         request = make_request(team, stand(BASE, **{robot: places[robot]}), WALK, margins=margins)
-        assert (
-            hold_on_leash(team.roadmap, request, [assign(robot, Transition.POLICY_PLANS, WALK[0])], ())[0].source
-            == source
-        )
+        assert hold_on_leash(team.roadmap, request, [assign(robot, Mode.DEPLOYED, WALK[0])], ())[0].source == source
 
 
 def test_the_weak_link_of_a_spare_does_not_call_back_the_relay_of_the_person(team):
@@ -182,7 +163,7 @@ def test_a_link_to_an_invented_name_is_ignored(team):
 @pytest.mark.parametrize(("margin_db", "for_s", "goes_on"), [(1.0, 1.0, True), (20.0, 1.0, False), (1.0, 40.0, False)])
 def test_a_robot_that_closes_a_gap_does_not_stop_at_the_first_packet(team, margin_db, for_s, goes_on):
     watch = MeasuredTeam(team.roadmap.team)
-    task = close_gap("robot1", (9.0, 1.5), insists=False)
+    task = assign("robot1", Mode.CLOSING_GAP, (9.0, 1.5))
     watch.measure(3.0, {"base robot1": 30.0}, robot1=(15.0, 1.5))
     watch.measure(2.0, {"base robot1": GONE_DB}, ["base"])
     request = ask(team, watch, watch.measure(for_s, {"base robot1": margin_db}), tasks=(task,))
@@ -194,15 +175,3 @@ def test_a_person_with_a_tag_is_left_behind_although_their_set_is_centred_on_a_r
     track = ParticleTrack(0.0, np.full((9, 2), (12.0, 1.5)), np.zeros((9, 2)))
     assert not is_left_behind(at_starts(team), Target(name="agent", region=around))
     assert is_left_behind(at_starts(team), Target(name="agent", region=around, track=track))
-
-
-@pytest.mark.parametrize(
-    ("person", "is_held", "takes_posts"),
-    [(WALK[0], False, False), (WALK[0], True, False), (GOAL, False, False), (GOAL, True, True)],
-)
-def test_two_fast_robots_follow_until_the_chain_needs_both_and_the_leash_holds_one(person, is_held, takes_posts):
-    team = cast(speed_m_s=2.0)
-    tasks = (assign("robot1", Transition.LINK_AT_RISK, (2.0, 0.7)),) * is_held
-    request = make_request(team, stand(BASE, robot1=(2.0, 0.7), robot2=(3.0, 0.7)), WALK, tasks=tasks)
-    request = replace(request, targets=(Target(name="agent", region=describe(shapely.Point(person).buffer(0.5))),))
-    assert Covering(team.roadmap).is_due(request, ("robot1", "robot2"), has_begun=False) == takes_posts

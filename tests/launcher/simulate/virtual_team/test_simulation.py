@@ -9,7 +9,7 @@ from msgspec import structs
 import maps
 from agents.core.records import AnyRecord, Connectivity
 from agents.core.wheel_limits import OFF_M, braking_m, braking_s
-from agents.leader.planner.gap_stops import AT_POST_M
+from agents.leader.drives.travel_time import AT_POST_M
 from agents.mission import Scripted, Wandering
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.review.judging.report import measure

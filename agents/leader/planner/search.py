@@ -6,24 +6,26 @@ from typing import Final
 
 from msgspec import structs
 
-from agents.policies.roadmap import Roadmap
-from agents.policies.situation import Situation
-from protocol.messages import Branch, ChainReason, Placement, Plan
+from agents.leader.drives.stop_graph import Barred, StopGraph
+from agents.leader.planner.search_party import SearchParty
+from agents.policies.situation import PlannedPosts, Situation
+from protocol.messages import Branch, ChainReason, Placement, Plan, Point
 
 LINKED_SHARE: Final = 0.5
 """The robots keep their links to the base station while the person is at least this likely to be within their reach."""
 
 
-def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -> Plan:
-    """Send robots to where they see most of the person's possible positions (:mod:`agents.policies.search_party`).
+def plan_search(stops: StopGraph, situation: Situation, *, keeps_relays: bool) -> PlannedPosts:
+    """Send robots to where they see most of the person's possible positions (:class:`SearchParty`).
 
     Args:
-        roadmap: the planning tables of the team's floor.
+        stops: the graph of the situation's request.
         situation: must have at least one robot, and a request with a search map.
         keeps_relays: whether the relays stay, because the person has probably just gone round a corner. If all robots
             are relays, the last relay searches, since it does not see the person from its post.
     """
-    request = situation.plan_request
+    roadmap = stops.roadmap
+    request = stops.request
     robots = situation.robots
     team = roadmap.team
     search_map = request.memory.search_map
@@ -40,20 +42,21 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
     routers = tuple(router for router in chain.routers if any(router.name in edge for edge in edges))
 
     staying = {relay.robot: relay.position for relay in relays}
-    members = [team.base_position, *staying.values(), *(router.position for router in routers)]
-    party = roadmap.search_party
-    chances = roadmap.search_maps.chances(search_map, request.time_s)
-    keeps_links = keeps_relays or party.measure_linked_share(chances, len(robots), members) >= LINKED_SHARE
-    goals = party.places(
-        chances,
-        {name: position for name, position in robots.items() if name not in staying},
-        {} if previous is None else {one.robot: one.position for one in previous.placements},
-        [*situation.obstacles, *staying.values()],
-        members if keeps_links else [],
-    )
+    members = [team.base_position, *staying.values()]
+    searchers = {name: position for name, position in robots.items() if name not in staying}
+    before = {} if previous is None else {one.robot: one.position for one in previous.placements}
+
+    party = SearchParty(stops, roadmap.search_maps.chances(search_map, request.time_s), members)
+    keeps_links = keeps_relays or party.measure_linked_share(len(robots)) >= LINKED_SHARE
+
+    def choose(barred: Barred) -> dict[str, Point]:
+        return party.spread(searchers, before, barred, keeps_links=keeps_links)
+
+    safe = None if request.links.radio is None else stops.avoid_breaks(searchers, choose)
+    goals = safe or choose({})
 
     looking = tuple(Placement(robot=name, position=goal, spare=True) for name, goal in goals.items())
-    return structs.replace(
+    plan = structs.replace(
         chain,
         placements=(*relays, *looking),
         edges=(*edges, (end, request.target.name)) if keeps_relays else (),
@@ -62,3 +65,4 @@ def plan_search(roadmap: Roadmap, situation: Situation, *, keeps_relays: bool) -
         why=ChainReason(agent=situation.agent, searches=True),
         branches=tuple(Branch(agent=name, state="sought", robots=tuple(robots)) for name in team.named_persons),
     )
+    return PlannedPosts.of(plan)

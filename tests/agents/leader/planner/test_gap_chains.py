@@ -1,21 +1,27 @@
 """The mender asks the belief where a robot can replace a dead relay, and knows how little room that one takes."""
 
 import math
+from dataclasses import replace
 
 import pytest
 
 from agents.belief.links.margin_monitor import KEPT_S
 from agents.belief.links.silences import Unheard
+from agents.belief.tracking.target import Target
 from agents.leader.bodies_in_the_way import find_by_sight
-from agents.leader.planner.gap_stops import GapStops
-from agents.leader.planner.tasks import drive_m
+from agents.leader.drives.stop_graph import StopGraph
+from agents.leader.drives.travel_time import drive_m
+from agents.leader.planner.gap_chains import GapChains
+from agents.leader.planner.mender import mend
 from agents.peer.composition import Casting
 from planning.environment import Environment
 from protocol.messages import Sighting
 from tests.agents.belief.links.measured_team import MeasuredTeam
 from tests.agents.leader.covering.corner_floor import BASE, CORNER
 from tests.agents.leader.planner.radio_requests import GONE_DB, ask, cast
+from tests.agents.thesis.stages.planned_motions import stand
 from tests.missions import make_mission
+from tests.plan_requests import make_request
 
 RELAY = (22.5, 12.0)
 FAR = (22.5, 22.0)
@@ -30,7 +36,7 @@ def test_a_closer_goes_where_the_dead_relay_had_a_link_that_the_model_denies(aft
     watch.measure(3.0, {"base robot1": 35.0, "robot1 robot2": 35.0}, robot1=RELAY, robot2=FAR)
     request = ask(team, watch, watch.measure(after_s, {"robot2 robot1": GONE_DB}, unheard), unheard=unheard)
     assert not request.links.direct(BASE, RELAY)
-    post = GapStops(team.roadmap, request, [FAR], [BASE, RELAY]).nearest_link("robot2", FAR, [BASE], (), math.inf)
+    post = GapChains(StopGraph(team.roadmap, request)).nearest_link("robot2", FAR, [BASE], (), math.inf)
     assert post[1] > 10.0 if is_remembered else post[1] < 4.0
 
 
@@ -38,10 +44,10 @@ def test_a_lone_closer_drives_a_little_farther_to_a_post_that_keeps_the_person()
     team = cast(speed_m_s=2.0)
     robot = (19.0, 1.5)
     watch = MeasuredTeam(team.roadmap.team)
-    request = ask(team, watch, watch.measure(1.0, {}, robot2=robot))
-    stops = GapStops(team.roadmap, request, [robot, FAR], [BASE])
-    assert stops.nearest_link("robot2", robot, [BASE], (), math.inf) == robot
-    post = stops.nearest_link("robot2", robot, [BASE], (), math.inf, [FAR])
+    request = ask(team, watch, watch.measure(1.0, {}, robot2=robot), [FAR])
+    chains = GapChains(StopGraph(team.roadmap, request))
+    assert chains.nearest_link("robot2", robot, [BASE], (), math.inf) == robot
+    post = chains.nearest_link("robot2", robot, [BASE], (), math.inf, [FAR])
     assert CORNER.sees(post, BASE) and CORNER.sees(post, FAR)
 
 
@@ -55,3 +61,18 @@ def test_a_robot_needs_only_its_own_margin_to_pass_a_dead_one_that_it_sees(spare
     blocked = find_by_sight(roadmap.team, {}, {"robot1": dead}, ()).blocked
     assert robot.margin_m > abs(spare_m)
     assert math.isfinite(drive_m(roadmap.fleet["robot2"], (4.0, 0.5), (9.0, 0.5), blocked)) == passes
+
+
+@pytest.mark.parametrize("is_base_heard", [True, False])
+def test_each_side_times_the_drives_of_the_robots_that_it_does_not_hear(is_base_heard):
+    team = cast(4, 2.0, scanner=True)
+    near = {"robot1": (3.0, 1.5), "robot2": (5.0, 1.5)}
+    far = {"robot3": (22.5, 19.0), "robot4": FAR}
+    heard, silent = (near, far) if is_base_heard else (far, near | {"base": BASE})
+    unheard = {name: Unheard(at, 0.0, at) for name, at in silent.items()}
+    person = Target(name="agent", announced_path=((22.5, 23.5),), is_heard=not is_base_heard)
+    request = make_request(team, stand(BASE, **heard), unheard=unheard, time_s=1.0)
+
+    gap = mend(StopGraph(team.roadmap, replace(request, targets=(person,))), heard).gap
+
+    assert gap.closers and gap.closes_in_s > 0.0

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from functools import cache
 from itertools import pairwise, permutations, product
 
 import networkx
@@ -11,18 +12,17 @@ import pytest
 from msgspec import structs
 
 from agents.belief.tracking.constants import SEARCH
-from agents.policies.reachable_ways import ReachableWays
-from agents.policies.search_party import SearchParty
-from planning.arrays import Floats
+from agents.leader.drives.stop_graph import StopGraph
+from agents.leader.planner.search_party import SearchParty
+from agents.peer.composition import Casting
 from planning.environment import Environment
-from planning.links.link_model import LinkModel
-from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
-from planning.placements.placement_graph import PlacementGraph
-from protocol.messages import Placement, Router
+from planning.radio.radio_model import RadioModel
+from protocol.messages import Placement, Plan, Router
 from tests.agents.leader.planner.plans import cast, plan
 from tests.agents.thesis.stages.planned_motions import BASE, HALL, stand
-from tests.missions import WHOLE_DEPLOYMENTS
+from tests.missions import WHOLE_DEPLOYMENTS, make_mission
+from tests.plan_requests import make_request
 
 ROOMS = Environment(
     [(0, 0), (24, 0), (24, 8), (0, 8)],
@@ -32,25 +32,48 @@ ROOMS = Environment(
 """Four rooms above a corridor."""
 
 SPEED_M_S = 1.0
-APART_M = 0.5
+IN_CORRIDOR = (1.0, 0.7)
+IN_FIRST_ROOM = (1.0, 7.0)
+
+IDEAL = RadioModel()
+BY_SIGHT = RadioModel(model="sight")
+BY_RADIO = RadioModel(model="path-loss", links="radio", wall_db=3.0)
+
+
+@cache
+def team_at(base=IN_CORRIDOR, radio=IDEAL):
+    starts = [(2.0 + 0.6 * number, 1.0) for number in range(6)]
+    settings = {"radio": radio, "robot_speed_m_s": SPEED_M_S, "agent_speed_m_s": SPEED_M_S, "announces": False}
+    return Casting(make_mission(base, (3.0, 4.0), starts, **settings), ROOMS)
+
+
+def name_robots(positions):
+    return {f"robot{number}": (float(x), float(y)) for number, (x, y) in enumerate(positions, 1)}
+
+
+def make_party(team, chances, robots, relays=(), **known):
+    base = team.roadmap.team.base_position
+    placements = tuple(Placement(robot=f"relay{number}", position=at) for number, at in enumerate(relays))
+    previous = Plan(placements=placements, edges=(), cost=0.0, relays_needed=len(relays))
+    request = make_request(team, stand(base, **robots), previous=previous, **known)
+    return SearchParty(StopGraph(team.roadmap, request), chances, [base, *relays])
+
+
+def spread(team, chances, robots, before=None, relays=(), **known):
+    return make_party(team, chances, robots, relays, **known).spread(robots, before or {}, {}, keeps_links=True)
 
 
 @pytest.fixture(scope="module")
-def graph() -> PlacementGraph:
-    return PlacementGraph.from_points(ROOMS, 0.2, spacing_m=1.2)
+def graph():
+    return team_at().roadmap.graph
 
 
 @pytest.fixture(scope="module")
-def ways() -> ReachableWays:
-    return ReachableWays(GeodesicMap(ROOMS.inflated(0.2)), SPEED_M_S, LinkModel(ROOMS), (1.0, 1.0))
+def hides():
+    return team_at().roadmap.destinations.places
 
 
-@pytest.fixture(scope="module")
-def party(graph: PlacementGraph, ways: ReachableWays) -> SearchParty:
-    return SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S)
-
-
-def worth(graph: PlacementGraph, hides: Floats, chances: Floats, starts: Floats, goals: Floats) -> float:
+def worth(graph, hides, chances, starts, goals):
     """What robots see from their goals: each hiding place counts by who sees it first."""
     soon = np.zeros(len(hides))
     for start, goal in zip(starts, goals, strict=True):
@@ -62,97 +85,90 @@ def worth(graph: PlacementGraph, hides: Floats, chances: Floats, starts: Floats,
 
 @pytest.mark.long
 @pytest.mark.parametrize("seed", range(4))
-def test_what_two_see_together_is_near_the_most(
-    graph: PlacementGraph, ways: ReachableWays, party: SearchParty, seed: int
-) -> None:
+def test_what_two_see_together_is_near_the_most(graph, hides, seed):
     """Against all pairs of a part of the places."""
     chance = np.random.default_rng(seed)
-    chances = chance.random(len(ways.table.places)) * (ways.table.places[:, 0] > chance.uniform(0.0, 18.0))
+    chances = chance.random(len(hides)) * (hides[:, 0] > chance.uniform(0.0, 18.0))
     starts = graph.positions[chance.choice(len(graph), 2, replace=False)]
-    robots = {name: (float(x), float(y)) for name, (x, y) in zip("ab", starts, strict=True)}
-    goals = party.places(chances, robots, {})
-    found = worth(graph, ways.table.places, chances, starts, np.array([goals["a"], goals["b"]]))
+    goals = spread(team_at(), chances, name_robots(starts))
+    found = worth(graph, hides, chances, starts, np.array([*goals.values()]))
     some = graph.positions[chance.choice(len(graph), 25, replace=False)]
-    most = max(worth(graph, ways.table.places, chances, starts, np.array(pair)) for pair in permutations(some, 2))
+    most = max(worth(graph, hides, chances, starts, np.array(pair)) for pair in permutations(some, 2))
     assert found >= 0.8 * most > 0.0
 
 
-def test_robots_keep_apart_from_each_other_and_from_obstacles(graph: PlacementGraph, party: SearchParty) -> None:
-    here = {str(number): (1.0 + 0.6 * number, 1.0) for number in range(6)}
+def test_robots_keep_apart_from_each_other_and_from_obstacles(hides):
+    team = team_at()
+    here = name_robots((2.0 + 0.8 * number, 1.0) for number in range(6))
     obstacle = (21.0, 4.0)
-    nothing = np.zeros(len(party._hides))
+    nothing = np.zeros(len(hides))
     for chances in (nothing, np.arange(len(nothing)) / len(nothing)):
-        goals = party.places(chances, here, {}, [obstacle])
+        goals = spread(team, chances, here, lost={"other": np.array([obstacle])})
         assert goals.keys() == here.keys()
         places = [*goals.values(), obstacle]
         gaps_m = [math.dist(a, b) for (i, a), (j, b) in product(enumerate(places), repeat=2) if i < j]
-        assert min(gaps_m) > APART_M - 1e-9
-    assert party.places(nothing, here, {}) == here
+        assert min(gaps_m) > team.roadmap.apart_m - 1e-9
+    assert spread(team, nothing, here) == here
 
 
-def test_where_radio_ends_at_walls_robots_look_from_where_the_chain_or_each_other_hears_them(
-    graph: PlacementGraph, ways: ReachableWays
-) -> None:
-    joined = SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
-    chain = [(1.0, 0.7), (9.0, 0.7)]
-    robots = {"a": (8.0, 1.0), "b": (10.0, 1.0)}
+def test_where_radio_ends_at_walls_robots_look_from_where_the_chain_or_each_other_hears_them(hides):
+    chain = [IN_CORRIDOR, (9.0, 0.7)]
+    robots = name_robots([(8.0, 1.0), (10.0, 1.0)])
     for seed in range(5):
-        chances = np.random.default_rng(seed).random(len(ways.table.places))
-        goals = [*joined.places(chances, robots, {}, chain=chain).values()]
+        chances = np.random.default_rng(seed).random(len(hides))
+        goals = [*spread(team_at(radio=BY_SIGHT), chances, robots, relays=chain[1:]).values()]
         sees = ROOMS.visibility_matrix([*chain, *goals])
         assert sees[:2, 2:].any(axis=0).all() or (sees[:2, 2:].any() and sees[2, 3])
-    behind = np.where((ways.table.places[:, 0] > 18.5) & (ways.table.places[:, 1] > 7.0), 1.0, 0.0)
-    goals = [*joined.places(behind, robots, {}, chain=[(1.0, 7.0)]).values()]
-    assert ROOMS.line_of_sight(goals, ways.table.places[behind.argmax()]).any(), (
-        "it is seen from nowhere in their sight"
-    )
+
+    behind = np.where((hides[:, 0] > 18.5) & (hides[:, 1] > 7.0), 1.0, 0.0)
+    goals = [*spread(team_at(IN_FIRST_ROOM, BY_SIGHT), behind, robots).values()]
+    assert ROOMS.line_of_sight(goals, hides[behind.argmax()]).any(), "it is seen from nowhere in their sight"
 
 
 @pytest.mark.parametrize("seed", range(8))
-def test_a_lookout_in_a_far_room_gets_the_relays_that_join_it_to_the_base_station(graph, ways, seed):
-    joined = SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
-    base = (1.0, 7.0)
+def test_a_lookout_in_a_far_room_gets_the_relays_that_join_it_to_the_base_station(graph, hides, seed):
     chance = np.random.default_rng(seed)
-    robots = {name: tuple(graph.positions[chance.integers(len(graph))].tolist()) for name in "abcd"}
-    chances = chance.random(len(ways.table.places)) * (ways.table.places[:, 0] > 12.2) * (ways.table.places[:, 1] > 5.0)
-    goals = joined.places(chances, robots, {}, chain=[base])
+    robots = name_robots(graph.positions[chance.integers(len(graph))] for _ in range(4))
+    chances = chance.random(len(hides)) * (hides[:, 0] > 12.2) * (hides[:, 1] > 5.0)
+    goals = spread(team_at(IN_FIRST_ROOM, BY_SIGHT), chances, robots)
 
     moved = [goal for name, goal in goals.items() if goal != robots[name]]
-    links = networkx.from_numpy_array(ROOMS.visibility_matrix([base, *goals.values()]))
-    joined_goals = [[base, *goals.values()][row] for row in networkx.node_connected_component(links, 0)]
+    members = [IN_FIRST_ROOM, *goals.values()]
+    links = networkx.from_numpy_array(ROOMS.visibility_matrix(members))
+    joined_goals = [members[row] for row in networkx.node_connected_component(links, 0)]
     assert set(moved) <= set(joined_goals)
-    assert any(chances[ROOMS.line_of_sight(goal, ways.table.places)].any() for goal in joined_goals)
+    assert any(chances[ROOMS.line_of_sight(goal, hides)].any() for goal in joined_goals)
 
 
-def test_too_few_robots_cannot_search_a_far_room_and_keep_their_links(graph, ways):
-    joined = SearchParty(LinkModel(ROOMS), graph, ways.table.places, apart_m=APART_M, speed_m_s=SPEED_M_S, joined=True)
-    far = 1.0 * (ways.table.places[:, 0] > 18.5) * (ways.table.places[:, 1] > 5.0)
-    assert [joined.measure_linked_share(far, robots, [(1.0, 7.0)]) for robots in (1, 3)] == [0.0, 1.0]
+@pytest.mark.parametrize(("radio", "shares"), [(BY_SIGHT, [0.0, 1.0]), (BY_RADIO, [1.0, 1.0])], ids=["sight", "radio"])
+def test_a_robot_searches_a_far_room_without_relays_only_if_its_radio_passes_the_walls(hides, radio, shares):
+    far = 1.0 * (hides[:, 0] > 18.5) * (hides[:, 1] > 5.0)
+    party = make_party(team_at(IN_FIRST_ROOM, radio), far, {})
+    assert [party.measure_linked_share(robots) for robots in (1, 3)] == shares
 
 
-def test_finds_whoever_stands_anywhere_within_two_walks(ways: ReachableWays, party: SearchParty) -> None:
-    found_s = search_for(ways, party, ways.table.places[:: len(ways.table.places) // 60])
-    farthest_s = max(ways._geodesics.length((1.0, 1.0), place) for place in ways.table.places) / SPEED_M_S
+def test_finds_whoever_stands_anywhere_within_two_walks(hides):
+    found_s = search_for(team_at(), hides[:: len(hides) // 60])
+    farthest_s = team_at().roadmap.destinations.lengths((1.0, 1.0)).max() / SPEED_M_S
     assert max(found_s) < 2.0 * farthest_s
 
 
-def search_for(ways: ReachableWays, party: SearchParty, agents: Floats) -> list[float]:
+def search_for(team, agents):
     """When two robots that begin in a corner find each of these agents: one search, as none of them moves."""
-    robots = {"a": (1.0, 1.0), "b": (1.6, 1.0)}
-    goals: dict[str, tuple[float, float]] = {}
-    known = ways.look(None, None, np.array(list(robots.values())), 0.0)
-    found_s = [math.inf] * len(agents)
-    for step in range(200):
-        now_s = 0.5 * step
+    maps = team.roadmap.search_maps
+    robots = name_robots([(1.0, 1.0), (1.6, 1.0)])
+    goals = {}
+    known = None
+    found_s = np.full(len(agents), math.inf)
+    for now_s in np.arange(0.0, 100.0, 0.5).tolist():
         eyes = np.array(list(robots.values()))
-        for number, agent in enumerate(agents):
-            if found_s[number] == math.inf and any(ROOMS.line_of_sight(eye, agent) for eye in eyes):
-                found_s[number] = now_s
-        known = ways.look(None, known, eyes, now_s)
-        assert known is not None
-        goals = party.places(ways.search_maps.chances(known, now_s), robots, goals)
+        for eye in eyes:
+            found_s = np.where(ROOMS.line_of_sight(eye, agents), np.minimum(found_s, now_s), found_s)
+
+        known = maps.update(known, None, eyes, now_s)
+        goals = spread(team, maps.chances(known, now_s), robots, goals)
         for name, goal in goals.items():
-            way = ways._geodesics.path(robots[name], goal)
+            way = team.roadmap.graph.geodesics.path(robots[name], goal)
             x, y = walk(way, np.array([min(0.5 * SPEED_M_S, length(way))]))[0].tolist()
             robots[name] = (x, y)
     return found_s
