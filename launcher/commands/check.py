@@ -11,7 +11,6 @@ from launcher.terminal import busy, err, plainly, tell, warn
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from agents.policies.roadmap import Roadmap
     from launcher.describe.scenario_file.preparation import Preparation
 
 
@@ -29,7 +28,12 @@ def check(scenario: ScenarioOrMap) -> None:
         from launcher.describe.scenario_file.narrow_corridors import warn_of_corridors
         from launcher.describe.scenario_file.preparation import prepare
         from launcher.describe.scenario_file.split_rule import describe_split_rule
-        from launcher.describe.scenario_file.team_reach import describe_carried, describe_share, explain_share
+        from launcher.describe.scenario_file.team_reach import (
+            describe_carried,
+            describe_planner,
+            describe_share,
+            explain_share,
+        )
         from launcher.run.live.admission import check_network_table, on_network
 
         check_network_table(file, read[0])
@@ -44,22 +48,11 @@ def check(scenario: ScenarioOrMap) -> None:
             reach += " That includes what its links reach behind doors that stop the robots."
         caveat = explain_share(read[0].radio, read[0].robot_count) if preparation.scenario.map else ""
         carried = describe_carried(preparation.casting.roadmap)
-        planner = _name_planner(preparation.casting.roadmap)
+        planner = describe_planner(preparation.casting.roadmap)
 
         lines = *describe_reach(preparation), reach, caveat, carried, planner, *split_rule, _verdict(file, preparation)
         for line in filter(None, lines):
             tell(line)
-
-
-def _name_planner(roadmap: Roadmap) -> str:
-    """Say how the default policy places the robots; empty for another policy, or without robots."""
-    from agents.leader.covering.when_due import explain_posts
-
-    if not (roadmap.team.robots and roadmap.has_default_policy):
-        return ""
-    if reason := explain_posts(roadmap, roadmap.team.robots):
-        return f"The robots take posts, because {reason}."
-    return "The robots take no posts: the default policy moves them a few metres at a time."
 
 
 def _verdict(file: Path, preparation: Preparation) -> str:

@@ -13,6 +13,7 @@ from msgspec import structs
 
 from agents.belief.links.known_radio import map_of
 from agents.core.briefing import Team
+from agents.leader.covering.when_due import explain_posts
 from agents.mission import Mission, brief
 from agents.peer.planners import roadmap_for
 from agents.policies.roadmap import Roadmap
@@ -126,6 +127,15 @@ def describe_carried(roadmap: Roadmap) -> str:
         f"With {counted(carried, 'carried router')}, the first walk out can at best reach {at_best}. A router stays "
         "where it is put down, and may be of no use for the next goal."
     )
+
+
+def describe_planner(roadmap: Roadmap) -> str:
+    """A sentence on whether the default policy's robots take posts; empty for another policy, or without robots."""
+    if not (roadmap.team.robots and roadmap.has_default_policy):
+        return ""
+    if reason := explain_posts(roadmap, roadmap.team.robots):
+        return f"The robots take posts, because {reason}."
+    return "The robots take no posts: the default policy moves them a few metres at a time."
 
 
 def _in_words(reached: Bools) -> str:
