@@ -6,6 +6,7 @@ from typing import Final
 
 from agents.leader.foresight.cost_term import CostTerm
 from agents.leader.foresight.driving_terms import Driving, GoalChange, NearObstacle, TakenGoal
+from agents.leader.foresight.far_branch import FarBranch
 from agents.leader.foresight.homeward_term import WayHome
 from agents.leader.foresight.link_terms import BrokenLinks, LinkQuality, Rejoining
 from agents.leader.foresight.look_ahead import LookAhead
@@ -22,6 +23,7 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     ChainLateness,
     SpareLateness,
     CornerLag,
+    FarBranch,
     OffItinerary,
     SecondChain,
     Standby,

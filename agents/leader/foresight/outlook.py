@@ -128,6 +128,11 @@ class Outlook:
         lags_s = [np.clip(least_sums(np.sqrt(own), legs_s) - have_s, 0.0, NEVER_S) for own in costs_s2]
         return lags_s, self._chances * self._discounts[due] * hidden.any(axis=1)
 
+    def find_chances_beyond(self, chain: Ints) -> Floats:
+        """The chance (n,) that each stop sees the person at some moment at which the stops of a chain do not."""
+        is_hidden = ~np.asarray(self.reaches[chain].any(axis=0))
+        return np.asarray((self.reaches & is_hidden)[:, self._which].any(axis=2) @ self._chances)
+
     def price_reserves(self, chain: Ints, spares: Sequence[tuple[Float32s, int]]) -> list[Floats]:
         """For each spare, the cost (c,) of being too late to join the current chain after each of its moves.
 
