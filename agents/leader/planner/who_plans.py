@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
+from agents.belief.links.silences import list_wrecks
 from agents.belief.tracking.constants import SEARCH
 from agents.leader.covering.when_due import explain_posts
 from agents.leader.drives.stop_graph import StopGraph
@@ -40,7 +41,7 @@ def choose_planner(stops: StopGraph, robots: Mapping[str, Point]) -> Choice:
     request = stops.request
 
     are_located = all(not one.is_meeting_place and (one.track or one.announced_path) for one in request.targets)
-    has_posts = bool(robots) and are_located and bool(explain_posts(roadmap, _list_serving(roadmap, request)))
+    has_posts = bool(robots) and are_located and _has_posts(roadmap, request)
     is_sought = bool(robots) and _is_anybody_sought(roadmap, request, has_posts=has_posts)
     takes_posts = has_posts and not is_sought
     mending = mend(stops, robots) if _is_mending_due(roadmap, request, takes_posts=takes_posts) else None
@@ -64,11 +65,15 @@ def choose_planner(stops: StopGraph, robots: Mapping[str, Point]) -> Choice:
     return Choice(planner, progress, mending if planner is Planner.MENDER else None)
 
 
-def _list_serving(roadmap: Roadmap, request: PlanRequest) -> list[str]:
-    """The robots that the team can count on. A robot that is stuck, or beyond a gap, still relays."""
-    missed = (name for name, one in request.unheard.items() if one.missed_from)
+def _has_posts(roadmap: Roadmap, request: PlanRequest) -> bool:
+    """Whether the robots that the team counts on take posts. A robot that is stuck, or beyond a gap, still relays."""
+    team = roadmap.team
+    unheard = {name: one for name, one in request.unheard.items() if name in team.robots}
+    missed = (name for name, one in unheard.items() if one.missed_from)
     gone = {*missed, *request.sent, *request.homeward}
-    return [name for name in roadmap.team.robots if name not in gone]
+
+    wrecks = list_wrecks(team, {name: one.sighting for name, one in unheard.items()})
+    return bool(explain_posts(roadmap, [name for name in team.robots if name not in gone], wrecks))
 
 
 def _is_mending_due(roadmap: Roadmap, request: PlanRequest, *, takes_posts: bool) -> bool:

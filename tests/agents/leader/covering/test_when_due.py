@@ -18,6 +18,7 @@ from agents.policies.assignment import assign
 from agents.policies.robot_modes import Mode
 from planning.environment import Environment
 from planning.radio.radio_model import RadioModel
+from protocol.messages import Sighting
 from tests.agents.leader.covering.corner_floor import BASE, CORNER, GOAL
 from tests.agents.leader.planner.radio_requests import WALK, at_starts, cast
 
@@ -86,3 +87,11 @@ def test_the_choice_is_made_again_when_a_robot_has_died(missed_from, planner):
     team = cast(**FAST | {"count": 2, "without": ("mender",)})
     unheard = {"robot2": Unheard((3.0, 0.7), 0.0, (3.0, 0.7), missed_from=missed_from)}
     assert list_planners(team, WALK[0], unheard=unheard) == {planner}
+
+
+@pytest.mark.parametrize(("x_m", "planner"), [(15.0, "of_policy"), (10.0, "of_posts")], ids=["corridor", "narrows"])
+def test_enough_robots_take_posts_only_if_a_dead_one_closes_a_passage(x_m, planner):
+    narrows = CORNER.polygon - shapely.box(9.0, 0.0, 11.0, 1.0) - shapely.box(9.0, 2.0, 11.0, 3.0)
+    team = Casting(cast(**FAST | {"count": 3, "without": ("mender",)}).mission, Environment(narrows.exterior.coords))
+    wreck = Unheard((x_m, 1.5), 0.0, None, missed_from=(BASE,), sighting=Sighting(robot="robot3", position=(x_m, 1.5)))
+    assert list_planners(team, WALK[0], unheard={"robot3": wreck}) == {planner}
