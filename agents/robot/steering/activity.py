@@ -3,7 +3,7 @@
 ``state`` reports this *activity* to leader and operators.
 
 =========  ===========================================================================================
-resting    the robot stands, and has no path left to drive
+resting    the robot stands, and has no path left that is worth driving
 driving    the robot is told to move
 waiting    the robot has a path left, but a limit, a link or a teammate keeps it from moving
 blocked    the robot has made no progress for :data:`BLOCKED_S`
@@ -119,8 +119,8 @@ class ActivityWatch:
         )
         self._idle_s = max(self._idle_s - passed_s, 0.0) if may_wait else min(self._idle_s + passed_s, self._patience_s)
 
-        # Resting or progress restarts these counts.
-        is_there = manoeuvre.left_m <= NO_PATH_LEFT_M
+        # Resting or progress restarts these counts. A pilot may choose to stay a little short of its goal.
+        is_there = manoeuvre.left_m <= (self._far_m if manoeuvre.intention is None else NO_PATH_LEFT_M)
         if rests := is_there and not drives:
             self._jams.forget()
         if rests or math.dist(position, self._place) > self._far_m:

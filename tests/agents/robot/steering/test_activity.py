@@ -103,6 +103,19 @@ def test_a_robot_that_gives_way_to_a_passer_by_is_not_stuck():
     assert activities(STAND, lambda _: (0.0, 0.0), "scan", cause=hazard_at(1.0, 0.0, who=None))[-1] == "blocked"
 
 
+@pytest.mark.parametrize(
+    ("left_m", "intention", "activity"),
+    [(0.22, None, "resting"), (0.22, np.array([(0.0, 0.0), (0.2, 0.0)]), "blocked"), (0.5, None, "blocked")],
+    ids=["stays just short", "is held just short", "stays well short"],
+)
+def test_a_robot_that_chooses_to_stay_just_short_of_its_goal_has_arrived(left_m, intention, activity):
+    watch = ActivityWatch(body_of(), 0.05)
+    manoeuvre = Manoeuvre(left_m=left_m, intention=intention)
+    for tenth in range(50):
+        watch.note((0.0, 0.0), 0.0, (left_m, 0.0), Command(STAND, limit="ground"), manoeuvre, None, 0.1 * tenth)
+    assert watch.activity == activity
+
+
 def test_a_robot_that_sets_off_after_dithering_is_not_stuck_for_obeying_late():
     watch = ActivityWatch(body_of(), 0.05)
     creep = Drive((0.03, 0.0), 0.15, wheels=(0.03, 0.0))
