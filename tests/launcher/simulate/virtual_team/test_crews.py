@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 
+import numpy as np
 import pytest
 import shapely
 from msgspec import structs
@@ -54,19 +55,30 @@ def states(trace, person):
     return [state for before, state in zip([None, *told], told, strict=False) if state != before]
 
 
+def find_last_reached(trace):
+    """The last plan whose relays have reached their posts, and where everybody was when that plan ended.
+
+    A spare may take over as a relay at any time, so the very last plan may be too young for that.
+    """
+    ends_s = [*(time_s for time_s, _ in trace.decisions[1:]), trace.duration_s]
+    for end_s, (_, made) in zip(ends_s[::-1], trace.decisions[::-1], strict=True):
+        places = {trail.peer: tuple(trail.positions_at(np.array([end_s]))[0]) for trail in trace.trails}
+        if all(math.dist(places[one.robot], one.position) < 0.3 for one in made.deployment.relays):
+            return made.deployment, places
+    pytest.fail("the relays have reached the posts of no plan")
+
+
 @pytest.mark.long
 def test_two_who_part_stay_in_contact_over_a_tree_with_a_trunk():
     trace = run({"anna": walker(WEST), "ben": walker(EAST, announces=True)}, ROBOTS, 22.0)
     metrics = measure(trace, FORK)
     assert not metrics.failures
     assert ends_in_contact(metrics)
-    plan = trace.decisions[-1][1].deployment
+    plan, ends = find_last_reached(trace)
     assert plan.serves
-    ends = {trail.peer: tuple(trail.positions[-1]) for trail in trace.trails}
     assert (ends["anna"], ends["ben"]) == (pytest.approx(WEST), pytest.approx(EAST))
     posts = ends | {one.robot: one.position for one in plan.relays}
     assert all(FORK.polygon.covers(shapely.LineString([posts[one], posts[other]])) for one, other in plan.edges)
-    assert all(math.dist(ends[name], posts[name]) < 0.3 for name in posts)
     assert not {one for one, _ in plan.edges} & {"anna", "ben"}
     assert [one.holds for one in trace.chains[-1][1].persons] == [True, True]
 
