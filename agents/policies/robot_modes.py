@@ -71,23 +71,23 @@ class Mode(StrEnum):
     SENT = "sent", "operator", "was sent", "an operator has sent the robot somewhere"
     RECALLED = "recalled", "battery", "goes to charge at once", "the robot can wait for no relief"
     CHARGING = "going_to_charge", "battery", "has to charge", "the robot's battery is low"
-    WITHOUT_BASE = ("without_base", "ladder", "takes the base station for failed",
+    WITHOUT_BASE = ("without_a_base_station", "ladder", "takes the base station for failed",
         f"the base station is silent even from beside it, and no agent is near; it goes home after {OUTAGE_S:g} s")
-    SEEKING_BASE = ("seeking_base", "ladder", "seeks the base station",
+    SEEKING_BASE = ("seeking_the_base_station", "ladder", "seeks the base station",
         f"neither closing the gap, nor returning and listening for {LISTENS_S:g} s, has brought the base station back")
     CLOSING_UP = "closing_up", "ladder", "closes up", "a teammate returns, or seeks the base station"
-    CLOSING_GAP = ("closing_gap", "mender", "closes the gap",
+    CLOSING_GAP = ("closing_a_gap", "mender", "closes the gap",
         f"the robot is needed in a gap; once it is heard, it drives on to a good route, for up to {FINISHES_S:g} s")
     STANDING_BY = "standing_by", "mender", "leaves the gap to others", "a gap has opened, and others close it"
     RETURNING = ("returning", "return", "goes back for", "driving has broken a route of the robot, or closing a gap "
         f"has stalled for {STALLED_S:g} s ({STALLED_BY_SIGHT_S:g} s by sight)")
     HELD = ("held", "leash", "keeps", "the next metres would cut off a teammate, an agent or the robot, "
         "or take the robot away from an agent who has no other measured route")
-    CHECKING_DOOR = ("checking_door", "door", "checks a shut door", f"a door that has been shut for {DOOR_WAITS_S:g} "
+    CHECKING_DOOR = ("checking_a_door", "door", "checks a shut door", f"a door that has been shut for {DOOR_WAITS_S:g} "
         f"s (doubled by each check) would shorten a chain or a way, and the team can spare the robot for {SPARED_S:g} "
         f"s; until it has looked for {LOOKS_S:g} s, and for up to {CHECKS_S:g} s")
     ESCORTING = "escorting", "escort", "follows", "an agent needs an escort, and the robot is near"
     SEARCHING = "searching", "search", "", f"the agent is not found yet, or lost for {SEARCH.pursued_s:g} s"
-    AT_POST = "at_post", "posts", "", "the robots are too few or too slow to spare an escort"
+    AT_POST = "at_a_post", "posts", "", "the robots are too few or too slow to spare an escort"
     DEPLOYED = "deployed", "policy", "", "the policy gives the goal"
     # fmt: on

@@ -353,7 +353,7 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     ignores_links: bool = False
     """True if the robot ignores links when it steers: the leader has checked them, or they have failed already."""
     mode: Text = ""
-    """What the robot is doing for the team, such as ``escorting``, ``at_post`` or ``closing_gap``. A new leader goes on
+    """What the robot is doing for the team, such as ``escorting``, ``held`` or ``at_a_post``. A new leader goes on
     from it. Later versions may name other modes."""
     source: Text = ""
     """Who has decided: ``operator``, ``battery``, ``ladder``, ``mender``, ``search``, ``posts``, ``policy``,
