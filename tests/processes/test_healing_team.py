@@ -6,6 +6,7 @@ import json
 import signal
 import subprocess
 import sys
+import time
 
 import pytest
 
@@ -59,6 +60,7 @@ def test_both_sides_act_and_the_gap_closes(run):
     run.says("all follow the leader's orders")
     assert run.sightline_here("fault", "trial", "kill", "robot2").exit_code == 0
     wait_for(has_heard_the_far_side_again, "the gap to close")
+    time.sleep(1.0)  # the review sees a break end only if every peer has recorded a position after it
     run.launcher.send_signal(signal.SIGINT)
     run.launcher.wait(4.0 * PATIENCE_S)
 
