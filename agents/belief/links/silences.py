@@ -14,7 +14,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.core.briefing import Briefing, Team
+from agents.core.briefing import Briefing, RobotTraits, Team
 from agents.core.periodic import Rhythm
 from agents.core.role import Effect, Event, Heard, Woken
 from planning.environment.certain_sight import pulled_inside
@@ -35,6 +35,9 @@ LOOK_S: Final = 0.2
 
 MOVED_M: Final = 0.3
 """Distance by which a sighting has to move to count as new."""
+
+SIGHTING_ERROR_M: Final = 0.15
+"""A scanner's position of an unheard robot is corrected when it is off by more than this."""
 
 PITCH_M: Final = 0.1
 """An obstacle's position is rounded to this spacing, so that noise in a pose does not create a new obstacle."""
@@ -244,16 +247,20 @@ class Silences:
 
 
 def list_wrecks(team: Team, sightings: Mapping[str, Sighting | None]) -> tuple[Capsule, ...]:
-    """Return the bodies of the unheard robots that a scanner has found. Leader and robots avoid the same bodies.
-
-    A robot that no longer drives gets no safety margin. Without that margin, it may leave just enough room in a
-    corridor.
-    """
+    """Return the bodies of the unheard robots that a scanner has found. Leader and robots avoid the same bodies."""
     return tuple(
-        make_disc(one.position, team.robots[name].radius_m)
+        make_disc(one.position, wreck_radius_m(team.robots[name]))
         for name, one in sightings.items()
         if one is not None and one.position is not None
     )
+
+
+def wreck_radius_m(robot: RobotTraits) -> float:
+    """How far a robot's body may reach from where a scanner has found it.
+
+    The leader has to allow as much as the robots do, or it sends them into a gap that they refuse.
+    """
+    return robot.radius_m + min(robot.pose_error_m, SIGHTING_ERROR_M)
 
 
 def make_disc(position: Point, radius_m: float) -> Capsule:

@@ -22,6 +22,7 @@ from typing import Final
 
 import numpy as np
 
+from agents.belief.links.silences import SIGHTING_ERROR_M, wreck_radius_m
 from agents.core.briefing import RobotTraits
 from agents.robot.perception.passers_by import GAP_M, split, width_m
 from agents.robot.perception.scan_memory import FOLLOWED_M, Sweep
@@ -70,6 +71,11 @@ class _Teammate:
     left: Floats | None = None
     """(n, 2): where the teammate's centre may still be; None while the teammate is heard."""
     is_found: bool = False
+
+    @property
+    def extent_m(self) -> float:
+        """How far the teammate's body may reach from a point of ``left``."""
+        return wreck_radius_m(self.traits) if self.is_found else self.traits.radius_m + self.traits.pose_error_m
 
 
 class Strangers:
@@ -149,11 +155,11 @@ class Strangers:
             has_changed |= mate.left is not left
 
         if has_changed:
-            mates = ((mate.left, mate.traits) for mate in self._mates.values() if mate.left is not None)
-            discs = [
-                np.column_stack([left, left, np.full(len(left), own.radius_m + own.pose_error_m)])
-                for left, own in mates
-            ]
+            discs = (
+                np.column_stack([mate.left, mate.left, np.full(len(mate.left), mate.extent_m)])
+                for mate in self._mates.values()
+                if mate.left is not None
+            )
             self.ground = np.concatenate([NO_CAPSULES, *discs])
 
     def guard(self, scene: Scene, near: Vicinity, path: Floats | None, *, is_wary: bool) -> Scene:
@@ -210,7 +216,7 @@ class Strangers:
             centre = origin + arm * (
                 1.0 + 0.25 * math.pi * min(0.5 * width_m(hits), radius_m) / max(math.hypot(*arm), radius_m)
             )
-            if not mate.is_found or math.dist(centre, met[0]) > PITCH_M:
+            if not mate.is_found or math.dist(centre, met[0]) > SIGHTING_ERROR_M:
                 mate.left = self._scans.space.project_all(centre[None], left[0])
                 mate.is_found = True
         elif (is_free := self._scans.shows_free(met, 2.0 * PITCH_M if mate.is_found else PITCH_M)).any():
