@@ -49,7 +49,7 @@ from planning.steering.narrows import WALL_SPARE_M
 from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S
 from planning.steering.routes import Room
 from planning.steering.window import interpolate
-from planning.world.doorways import PASSES_M, is_in_door
+from planning.world.doorways import PASSES_M
 
 COST_PER_SECOND_LEFT: Final = 2.25
 """Cost of each second that the robot still has to drive."""
@@ -551,20 +551,23 @@ def caught_in_corridor(rollouts: Rollouts) -> Floats | None:
 
 
 def behind_door(rollouts: Rollouts) -> Floats | None:
-    """The cost of closing up to a teammate that is slow in a door near a person: DOORWAY_COST * depth.
+    """The cost of closing up to a teammate that is slow in a door or at its mouth: DOORWAY_COST * depth.
 
-    The teammate may have to back out, so the area to leave free reaches ``BACKS_M`` beyond it.
+    The area to leave free reaches ``BACKS_M`` beyond the teammate. It may have to back out, and a person who comes out
+    of the door has to get past both robots.
     """
     snapshot = rollouts.snapshot
     body = rollouts.body
-    if body.outline is None or not snapshot.forecasts:
+    if not snapshot.forecasts:
         return None
 
+    mouths = snapshot.floor.doors.mouths(body.radius_m)
     discs = []
     for mate in snapshot.teammates:
         x, y = mate.intention[0].tolist()
         end = mate.intention[-1]
-        if mate.goes_first and math.dist((x, y), end) < BACKS_M and is_in_door(snapshot.floor.possible, (x, y)):
+        is_slow = mate.is_slowed or math.dist((x, y), end) < BACKS_M
+        if mate.goes_first and is_slow and not find_clear(mate.intention, mouths, 0.0).all():
             discs.append((x, y, x, y, body.ground_m + mate.ground_m + BACKS_M))
     return DOORWAY_COST * measure_depths(rollouts.tracks, np.array(discs), STAYS_MOMENT) if discs else None
 
