@@ -118,6 +118,7 @@ def test_a_person_who_catches_up_with_a_robot_above_the_landing_has_to_step_back
     ready = prepare(file, lambda _: None)
     head = ready.environment.building.place((6.5, 1.2), 1)
     downstairs = (5.0, 1.0)
+    caught_up_m = 0.75  # the person walks in steps of 8 cm, so where they stop before the robot varies by that much
 
     def conduct(team, _ends_s):
         scene = Director(team, ready)
@@ -127,13 +128,13 @@ def test_a_person_who_catches_up_with_a_robot_above_the_landing_has_to_step_back
 
         scene.order("hold")
         scene.send_person((2.0, 5.0))
-        assert scene.wait_until(lambda: scene.gap_m() < 0.7, 15.0), "the person has caught up"
+        assert scene.wait_until(lambda: scene.gap_m() < caught_up_m, 15.0), "the person has caught up"
 
         scene.send_person(team.peers["agent"].place)
         scene.order("go_on")
         scene.order("go", downstairs)
         assert not scene.wait_until(lambda: scene.height_m("robot1") <= LANDING_M, 4.0), "the manual's limit is gone"
-        assert scene.gap_m() < 0.7
+        assert scene.gap_m() < caught_up_m
         assert scene.driving.clears.direction == "down", "the robot wants to make room"
 
         scene.send_person(head)
