@@ -39,7 +39,7 @@ def test_a_mode_lasts_through_plans():
         planned = date_modes([assign("robot1", mode, GOAL)], before, now_s)
         said += [one.partition(":")[0] for one in describe_changes(planned, before, now_s)]
         before = planned
-    assert said == ["robot1 is at post", "robot1 is held after 3.0 s at post"]
+    assert said == ["robot1 is at a post", "robot1 is held after 3.0 s at a post"]
     assert before[0].since_s == 4
 
 

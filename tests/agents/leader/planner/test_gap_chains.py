@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from agents.belief.links.margin_monitor import KEPT_S
-from agents.belief.links.silences import Unheard
+from agents.belief.links.silences import SIGHTING_ERROR_M, Unheard
 from agents.belief.tracking.target import Target
 from agents.leader.bodies_in_the_way import find_by_sight
 from agents.leader.drives.stop_graph import StopGraph
@@ -52,10 +52,10 @@ def test_a_lone_closer_drives_a_little_farther_to_a_post_that_keeps_the_person()
 
 
 @pytest.mark.parametrize(("spare_m", "passes"), [(0.08, True), (-0.08, False)])
-def test_a_robot_needs_only_its_own_margin_to_pass_a_dead_one_that_it_sees(spare_m, passes):
+def test_a_robot_needs_its_own_margin_and_the_scanners_error_to_pass_a_dead_one(spare_m, passes):
     mission = make_mission((1.0, 0.5), (2.0, 0.5), [(3.0, 0.5), (4.0, 0.5)], robot_radius_m=0.3, pose_error_m=0.15)
     robot = Casting(mission, Environment([(0, 0), (12, 0), (12, 3), (0, 3)])).roadmap.team.robots["robot1"]
-    width_m = 0.5 + robot.radius_m + 2.0 * robot.clear_radius_m + spare_m
+    width_m = 0.5 + robot.radius_m + SIGHTING_ERROR_M + 2.0 * robot.clear_radius_m + spare_m
     roadmap = Casting(mission, Environment([(0, 0), (12, 0), (12, width_m), (0, width_m)])).roadmap
     dead = Unheard((6.0, 0.5), 0.0, None, sighting=Sighting(robot="robot1", position=(6.0, 0.5)))
     blocked = find_by_sight(roadmap.team, {}, {"robot1": dead}, ()).blocked
