@@ -230,6 +230,7 @@ class PersonSenses:
                 radio,
                 self._name,
                 hidden=lambda: self._tables().hidden[person.name],
+                floor=lambda: self._tables().world.possible,
                 estimate=source,
                 place_of=self._reports.heard_at,
                 is_heard=is_led,

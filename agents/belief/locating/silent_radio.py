@@ -22,7 +22,7 @@ A wall that no map has, such as a closed door, looks like a failure. So a failur
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Final, TypeAlias
 
 import numpy as np
@@ -32,7 +32,10 @@ from agents.belief.locating.shared_estimate import SharedEstimate
 from agents.core.briefing import Ranging
 from agents.core.radio import Radio
 from planning.building import Building
+from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
 from planning.environment.tiles import Tile, tile_around
+from planning.environment.visible_region import visible_region
 from planning.space import Space
 from planning.unfolding import Unfolding
 from protocol.messages import Point
@@ -63,6 +66,7 @@ class SilentRadio:
         radio: says how far ranges reach.
         name: of this robot.
         hidden: returns the function that gives the hidden area on the present map.
+        floor: returns the present map, without the walls that are in doubt.
         estimate: knows who ranged the person, and when.
         place_of: returns where another peer was last; None if that is unknown.
         is_heard: says whether the team hears this robot at a time.
@@ -80,6 +84,7 @@ class SilentRadio:
         radio: Radio,
         name: str,
         hidden: Callable[[], HiddenGround],
+        floor: Callable[[], Environment],
         estimate: SharedEstimate,
         place_of: Callable[[str], Point | None],
         is_heard: Callable[[float], bool] = lambda _: True,
@@ -102,6 +107,7 @@ class SilentRadio:
         self._unseen_s = 2.0 / ranging.rate_hz
         self._has_tag = ranging.tag is not None
         self._hidden = hidden
+        self._floor = floor
         self._failed = False
         self._judged: tuple[float, HiddenGround] | None = None
         """The time of the last range and the map, as they were when the silence was last judged."""
@@ -161,11 +167,12 @@ class SilentRadio:
             return False
         if state.radios.through_walls and not state.radios.distrusted and self._reach_m == math.inf:
             return True
-        witnesses = self._estimate.seen_by(newest_s)
 
+        witnesses = self._estimate.seen_by(newest_s)
+        anchors = self._estimate.latest(newest_s, self._unseen_s).anchors
         places = (position if name == self._name else self._place_of(name) for name in witnesses)
-        hidden = self._find_hidden(state.region, [place for place in places if place is not None])
-        return _measure_hideout_m2(state.region, hidden) < HIDDEN_M2
+        region = _drop_mirror_images(state.region, anchors, self._floor())
+        return bool(self._find_hidden(region, [place for place in places if place is not None]).area < HIDDEN_M2)
 
     def _is_beyond_ceiling(self, anchor: Point, now_s: float) -> bool:
         """Whether the person is probably on another level than ``anchor``, and far from ``anchor`` on foot."""
@@ -208,13 +215,13 @@ class SilentRadio:
         return hidden
 
 
-def _measure_hideout_m2(region: shapely.Geometry, hidden: shapely.Geometry) -> float:
-    """The area of the ``hidden`` part of a region to which the person can have walked since the last range.
+def _drop_mirror_images(region: shapely.Geometry, anchors: Sequence[Point], floor: Environment) -> shapely.Geometry:
+    """The pieces of a region in which radios at ``anchors`` can have ranged the person; all of it if there are none.
 
-    Radios in one line leave a mirror image of the person, which may lie behind a wall. The person was ranged in a piece
-    of the region that is partly in sight. So wholly hidden pieces count only if there is no other.
+    Radios in one line leave a mirror image of the person, which may lie behind a wall. A grazing line of sight suffices
+    for a range, so a piece counts as soon as the map shows any of it to a radio.
     """
     pieces = shapely.get_parts(region)
-    hidden_m2 = shapely.area(shapely.intersection(pieces, hidden))
-    is_in_sight = shapely.area(pieces) - hidden_m2 >= HIDDEN_M2
-    return float(hidden_m2[is_in_sight].sum() if is_in_sight.any() else hidden_m2.sum())
+    views = [visible_region(floor, (x, y)) for x, y in pulled_inside(floor, np.reshape(anchors, (-1, 2))).tolist()]
+    is_seen = shapely.intersects(pieces[:, None], views).any(axis=1)
+    return shapely.union_all(pieces[is_seen]) if is_seen.any() else region

@@ -38,7 +38,7 @@ def ranged_at(
         settle(estimate, 0.25 * step)
     told = brief(mission)
     return estimate, SilentRadio(
-        told.ranging, told.radio, "robot1", lambda: sight.hidden, estimate, lambda _: seen_from
+        told.ranging, told.radio, "robot1", lambda: sight.hidden, lambda: CORNER, estimate, lambda _: seen_from
     )
 
 
@@ -132,6 +132,16 @@ def test_a_mirror_image_behind_a_wall_does_not_explain_the_silence(image, failed
     assert radio.has_failed(BASE, 3.6) == failed
 
 
+def test_a_person_who_was_ranged_in_grazing_sight_is_not_taken_for_their_mirror_image(monkeypatch) -> None:
+    """Only an exact pose sees the person's piece of the region, so all of it may be hidden."""
+    estimate, radio = ranged_at((6.0, 2.0))
+    grazed = shapely.Point(3.9, 6.1).buffer(0.4).intersection(CORNER.polygon)
+    state = SimpleNamespace(region=grazed | shapely.Point(6.0, 2.0).buffer(0.4), radios=estimate.state_at(3.6).radios)
+    monkeypatch.setattr(estimate, "state_at", lambda _: state)
+    monkeypatch.setattr(radio, "_hidden", lambda: lambda *_: grazed)
+    assert not radio.has_failed(BASE, 3.6)
+
+
 @pytest.mark.parametrize(("turns", "layer"), [(True, LOWER_FLIGHT), (True, GROUND), (False, 2)])
 def test_barometers_explain_a_silence_only_on_turning_stairs_and_while_they_show_the_far_end(turns, layer) -> None:
     anchor = (7.5, 1.7)
@@ -149,6 +159,7 @@ def test_barometers_explain_a_silence_only_on_turning_stairs_and_while_they_show
         told.ranging,
         told.radio,
         "robot1",
+        lambda: None,
         lambda: None,
         estimate,
         lambda _: None,
