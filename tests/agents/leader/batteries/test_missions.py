@@ -124,7 +124,7 @@ def test_a_robot_that_an_operator_has_sent_away_comes_home_in_time():
 @pytest.mark.long
 def test_a_robot_that_has_gone_to_charge_early_obeys_an_operator():
     trial = Trial(start_after_s=99.0, robot_speed_m_s=1.0, battery_s=200.0, charge_s=600.0, charge=0.45)
-    trial.run(8.0)
+    trial.run(10.0)
     assert trial.task_of("robot1").source == "battery"
 
     assert trial.ask("a", what="go", robot="robot1", place=(1.5, 3.0)).accepted
