@@ -41,10 +41,10 @@ def can_meet(one: Point, other: Point, building: Building | None, near: tuple[Po
     if building is None:
         return True
     first, second = (_locate(*both, building) for both in zip((one, other), near or (one, other), strict=True))
-    if building.layer_of(first) == building.layer_of(second):
-        return True
     low_m, high_m = sorted(building.elevations_m([first, second]).tolist())
-    return high_m - low_m < BODY_HEIGHT_M and _leads_to(first, second, building)
+    if high_m - low_m >= BODY_HEIGHT_M:  # also on the two runs of one turning flight
+        return False
+    return building.layer_of(first) == building.layer_of(second) or _leads_to(first, second, building)
 
 
 def arms_between(ones: Floats, others: Floats, building: Building | None, within_m: float) -> Floats:

@@ -46,6 +46,12 @@ def test_who_can_meet_in_a_tower(one, other, meets):
     assert can_meet(one, other, building) == can_meet(other, one, building) == meets
 
 
+@pytest.mark.parametrize(("y_m", "meets"), [(4.5, False), (6.5, True)], ids=["at the ends", "at the landing"])
+def test_the_two_runs_of_a_turning_flight_meet_only_where_they_are_about_as_high(y_m, meets):
+    building = stairwell().building
+    assert can_meet(building.place((4.4, y_m), LOWER), building.place((5.0, y_m), LOWER), building) == meets
+
+
 def test_a_low_ceiling_parts_bodies_too():
     building = tower(1.0).building
     assert not can_meet(building.place((2, 2), A), building.place((2, 2.1), B), building)
