@@ -172,7 +172,8 @@ class SilentRadio:
         anchors = self._estimate.latest(newest_s, self._unseen_s).anchors
         places = (position if name == self._name else self._place_of(name) for name in witnesses)
         region = _drop_mirror_images(state.region, anchors, self._floor())
-        return bool(self._find_hidden(region, [place for place in places if place is not None]).area < HIDDEN_M2)
+        hidden = self._find_hidden(region, [place for place in places if place is not None])
+        return bool(shapely.area(hidden) < HIDDEN_M2)
 
     def _is_beyond_ceiling(self, anchor: Point, now_s: float) -> bool:
         """Whether the person is probably on another level than ``anchor``, and far from ``anchor`` on foot."""
