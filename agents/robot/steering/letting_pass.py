@@ -6,7 +6,8 @@ teammate reports that it is blocked. If two robots block each other, the one wit
 The robot drives to a bay (:mod:`agents.robot.steering.bays`), and returns when the teammate has left the narrow place.
 If the teammate's goal lies in a narrow place too, the teammate would bar the way back from any bay beyond that goal.
 The robot then takes a nearer bay, such as the side of the corridor. Without one it stays, and the leader may swap their
-goals (:mod:`agents.leader.planner.unblocking`). Positions are metres in the map frame.
+goals (:mod:`agents.leader.planner.unblocking`). But of two robots that block each other, one takes any bay.
+Positions are metres in the map frame.
 """
 
 from __future__ import annotations
@@ -60,6 +61,8 @@ class _Block(NamedTuple):
     path: Floats
     """(m, 2): the teammate's path, from where it was blocked."""
     since_s: float
+    is_mutual: bool
+    """Whether the teammate has blocked this robot too."""
 
 
 class LettingPass:
@@ -85,7 +88,9 @@ class LettingPass:
 
         mate, path = passing
         if mate.name != self._mate or snapshot.time_s >= self._chosen_s + BAY_S:
-            self._bay = _choose_bay(mate, path, snapshot, body)
+            self._bay = _choose_bay(mate, path, snapshot, body, keeps_way_back=True)
+            if self._bay is None and self._block is not None and self._block.is_mutual:
+                self._bay = _choose_bay(mate, path, snapshot, body, keeps_way_back=False)
             self._chosen_s = snapshot.time_s
         self._mate = mate.name
         return None if self._bay is None else Yielding(None, self._bay)
@@ -107,7 +112,7 @@ class LettingPass:
         for mate in blocked:
             blocks_s = now_s - self._blocks_since_s.get(mate.name, now_s)
             if mate.blocked_on is not None and _has_to_go_aside(mate, mate.blocked_on, blocks_s, snapshot, body):
-                self._block = _Block(mate.name, mate.blocked_on, now_s)
+                self._block = _Block(mate.name, mate.blocked_on, now_s, mate.is_awaited)
                 return mate, mate.blocked_on
         return None
 
@@ -163,8 +168,13 @@ def _find_barred_path(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> 
     return path if narrows.bars(places[is_on_path]).any() else None
 
 
-def _choose_bay(mate: Teammate, path: Floats, snapshot: Snapshot, body: SteeredBody) -> Point | None:
-    """The best bay beside a teammate's path (m, 2) that the robot reaches without passing it; None if there is none."""
+def _choose_bay(
+    mate: Teammate, path: Floats, snapshot: Snapshot, body: SteeredBody, *, keeps_way_back: bool
+) -> Point | None:
+    """The best bay beside a teammate's path (m, 2) that the robot reaches without passing it; None if there is none.
+
+    With ``keeps_way_back``, the teammate must not come to park between the bay and the robot's goal.
+    """
     routes = snapshot.floor.routes
     here = routes.nearest(snapshot.position)
     goal = routes.nearest(snapshot.task.goal)
@@ -174,7 +184,7 @@ def _choose_bay(mate: Teammate, path: Floats, snapshot: Snapshot, body: SteeredB
     mate_end = routes.nearest(path[-1])
     away_m = routes.length(mate_start, here)
     narrows = _find_narrows(mate, snapshot, body)
-    parks_in_narrows = narrows.bars(path[-1])[0]
+    parks_in_narrows = keeps_way_back and narrows.bars(path[-1])[0]
 
     for within_m in SEARCHES_M[:1] if parks_in_narrows else SEARCHES_M:
         places = np.vstack([here, list_places(routes, here, within_m)])

@@ -25,9 +25,9 @@ MATE_GOAL = (10.0, 4.0)
 class Pair:
     """The view of robot1, for whose reserved area robot2 waits."""
 
-    def __init__(self, goal, *, is_mutual=False, goes_first=False, mate_goal=MATE_GOAL):
+    def __init__(self, goal, *, is_mutual=False, goes_first=False, mate_goal=MATE_GOAL, floor=HALL):
         mission = make_mission((1.0, 1.0), (1.0, 7.0), [HERE, MATE_AT])
-        roadmap = Casting(mission, HALL).roadmap
+        roadmap = Casting(mission, floor).roadmap
         team = roadmap.team
         self.body = SteeredBody.of(team.robots["robot1"], team.door_radii, roadmap.briefing.rates)
         self._floor = steered_floor(team, roadmap.briefing.radio, roadmap.world, roadmap.graph.geodesics)
@@ -87,6 +87,12 @@ def test_of_two_robots_that_block_each_other_the_one_with_the_right_of_way_yield
     bays = {now_s: pair.bay_at(now_s) for now_s in np.arange(0.0, INSISTS_S + 1.0, 0.5)}
     assert min((now_s for now_s, bay in bays.items() if bay), default=math.inf) == yields_s
     assert pair.clears_path(bays[yields_s])
+
+
+def test_of_two_robots_that_block_each_other_one_goes_aside_although_the_other_will_park_in_its_way():
+    floor = Environment([(0, 0), (12, 0), (12, 3.5), (22, 3.5), (22, 4.5), (12, 4.5), (12, 8), (0, 8)])
+    pair = Pair((20.0, 4.0), is_mutual=True, mate_goal=(15.0, 4.0), floor=floor)
+    assert pair.clears_path(pair.bay_at(0.0))
 
 
 def test_a_robot_goes_aside_for_a_teammate_that_reports_positions_beside_a_wall():
