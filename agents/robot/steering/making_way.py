@@ -216,6 +216,8 @@ def _add_lanes(bays: Bays, snapshot: Snapshot, body: SteeredBody) -> Bays:
 
     # The robot's own position stays among the bays, so that there is always one. It is never chosen if it bars.
     is_kept = ~bars
+    if body.outline is not None and bars[0] and lanes.exist[0]:  # the far side of a corridor needs a run-up too
+        is_kept &= np.hypot(*(bays.places - snapshot.position).T) >= RUN_UP_M
     is_kept[0] = True
     lacks_m = np.where(bars, math.inf, bays.lacks_m)[is_kept]
     return Bays(np.vstack([bays.places[is_kept], places]), np.append(lacks_m, np.full(len(places), ROOMY[0][1])))
