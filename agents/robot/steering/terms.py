@@ -49,7 +49,7 @@ from planning.steering.narrows import WALL_SPARE_M
 from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S
 from planning.steering.routes import Room
 from planning.steering.window import interpolate
-from planning.world.doorways import PASSES_M
+from planning.world.doorways import PASSES_M, is_in_door
 
 COST_PER_SECOND_LEFT: Final = 2.25
 """Cost of each second that the robot still has to drive."""
@@ -551,23 +551,25 @@ def caught_in_corridor(rollouts: Rollouts) -> Floats | None:
 
 
 def behind_door(rollouts: Rollouts) -> Floats | None:
-    """The cost of closing up to a teammate that is slow in a door or at its mouth: DOORWAY_COST * depth.
+    """The cost of closing up to a teammate that is slow at a door: DOORWAY_COST * depth.
 
-    The area to leave free reaches ``BACKS_M`` beyond the teammate. It may have to back out, and a person who comes out
-    of the door has to get past both robots.
+    The area to leave free reaches ``BACKS_M`` beyond the teammate. A robot with a footprint may have to back out of a
+    door. Any robot crawls at the door's mouth while a person is hidden, who may come back and has to get past both.
     """
     snapshot = rollouts.snapshot
     body = rollouts.body
     if not snapshot.forecasts:
         return None
 
+    is_hidden = any(one.is_lost for one in snapshot.forecasts.values())
     mouths = snapshot.floor.doors.mouths(body.radius_m)
     discs = []
-    for mate in snapshot.teammates:
+    for mate in (one for one in snapshot.teammates if one.goes_first):
         x, y = mate.intention[0].tolist()
-        end = mate.intention[-1]
-        is_slow = mate.is_slowed or math.dist((x, y), end) < BACKS_M
-        if mate.goes_first and is_slow and not find_clear(mate.intention, mouths, 0.0).all():
+        is_slow = math.dist((x, y), mate.intention[-1]) < BACKS_M
+        may_back_out = is_slow and body.outline is not None and is_in_door(snapshot.floor.possible, (x, y))
+        crawls = is_hidden and (is_slow or mate.is_slowed) and not find_clear(mate.intention, mouths, 0.0).all()
+        if may_back_out or crawls:
             discs.append((x, y, x, y, body.ground_m + mate.ground_m + BACKS_M))
     return DOORWAY_COST * measure_depths(rollouts.tracks, np.array(discs), STAYS_MOMENT) if discs else None
 
