@@ -243,11 +243,17 @@ class MarginWatch:
             elif smoothed_db == math.inf and now_s < self._down_s.get((end, link.to), -math.inf) + PROVEN_S:
                 smoothed_db = FAILING_DB
 
-            other_db = found.get(ends := frozenset((end, link.to)), smoothed_db)
-            found[ends] = (
-                mean_db if math.isfinite(mean_db := 0.5 * (other_db + smoothed_db)) else min(other_db, smoothed_db)
-            )
+            ends = frozenset((end, link.to))
+            found[ends] = _join_ends(found.get(ends, smoothed_db), smoothed_db)
         return found
+
+
+def _join_ends(one_db: float, other_db: float) -> float:
+    """The margin of a link from the margins that its two ends report: their mean, or the worse if they are unlike.
+
+    A link that fails no longer carries the far end's reports. That end's last good report must not hide the failure.
+    """
+    return 0.5 * (one_db + other_db) if abs(one_db - other_db) < JUMP_DB else min(one_db, other_db)
 
 
 def _find_route(snapshot: _Snapshot, member: str, team: Team) -> GoodRoute | None:

@@ -123,6 +123,11 @@ def go_back(roadmap: Roadmap, request: PlanRequest, tasks: Sequence[Assignment])
         for name, at in routes[lost].robots.items()
         if name in free
     }
+
+    # The first packet after a break makes every route look failed. A robot that is on its way back must not turn round.
+    for task in request.in_mode(Mode.RETURNING):
+        if task.robot in free and task.robot in awaited and task.robot not in back:
+            back[task.robot] = task
     return (*back.values(), *(one for one in tasks if one.robot not in back))
 
 

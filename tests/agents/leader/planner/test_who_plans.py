@@ -14,7 +14,7 @@ from agents.belief.locating.target_set import describe
 from agents.belief.tracking.target import Target
 from agents.belief.tracking.track import ParticleTrack
 from agents.leader.node_drops import is_left_behind
-from agents.leader.planner.going_back import find_good_place, has_driven_out
+from agents.leader.planner.going_back import find_good_place, go_back, has_driven_out, send_back
 from agents.leader.planner.leash import hold_on_leash
 from agents.policies.assignment import assign, rebuild
 from agents.policies.robot_modes import Mode
@@ -96,6 +96,28 @@ def test_a_robot_whose_link_fails_goes_back_unless_an_operator_has_sent_it(team,
     margins = watch.measure(0.5, {"base robot1": margin_db}, robot1=(10.0, 1.5))
     (task,) = team.team_planner().plan(ask(team, watch, margins, sent={"robot1": GOAL} if is_sent else {})).tasks
     assert ((task.source, task.goal) == ("return", (9.0, 1.5))) == returns
+
+
+def test_the_last_good_report_of_a_robot_does_not_hide_that_its_link_has_failed(team):
+    watch = MeasuredTeam(team.roadmap.team)
+    watch.measure(3.0, {"base robot1": 40.0, "robot1 base": 40.0}, robot1=(9.0, 1.5))
+    margins = watch.measure(3.0, {"base robot1": -4.0, "robot1 base": 40.0}, robot1=(11.0, 1.5))
+    assert margins.routes_db["robot1"] < FAILING_DB
+    assert margins.good_places["robot1"] == (9.0, 1.5)
+
+
+def test_a_robot_on_its_way_back_does_not_turn_round_when_the_first_packet_arrives(team):
+    watch = MeasuredTeam(team.roadmap.team)
+    good = {"base robot2": 30.0, "robot2 robot1": 11.0}
+    watch.measure(3.0, good, robot2=(4.0, 1.5), robot1=(12.0, 1.5))
+    watch.measure(1.0, {}, ["base", "robot2"], robot1=(15.0, 1.5))
+
+    # The base station is heard again, but no report of links has arrived yet. So robot2's route seems failed too.
+    margins = watch.measure(0.25, {"robot1 robot2": 0.0})
+    returning = (send_back("robot1", (12.0, 1.5), "robot1"), send_back("robot2", (4.0, 1.5), "robot1"))
+    onward = [ONWARD, assign("robot2", Mode.DEPLOYED, GOAL)]
+    tasks = go_back(team.roadmap, ask(team, watch, margins, tasks=returning), onward)
+    assert {one.robot: one.goal for one in tasks} == {"robot1": (12.0, 1.5), "robot2": (4.0, 1.5)}
 
 
 @pytest.mark.parametrize(("position", "has"), [((23.0, 2.0), False), ((22.5, 5.0), True)], ids=["death", "corner"])
