@@ -73,8 +73,15 @@ def passing_of(mission, floor, free):
     return Passing(mission.person_traits["agent"], brief(mission).team, floor, free)
 
 
-def walker_of(mission, free, routes, routine, passing):
+def walker_of(mission, free, routes, routine, passing, heeding=None):
     """The mission's simulated person."""
     return TrackedAgent(
-        mission.person_traits["agent"], brief(mission).rates, mission.seed, free, routes, routine, passing
+        mission.person_traits["agent"],
+        brief(mission).rates,
+        mission.seed,
+        free,
+        routes,
+        routine,
+        passing,
+        heeding=heeding,
     )

@@ -93,6 +93,10 @@ class Passing:
         """Return the last reported positions of the robots, whether in sight or not."""
         return [state.position for name, (state, _) in self._robots.items() if name != self._base]
 
+    def is_taken(self, place: Point) -> bool:
+        """Whether a robot leaves the person no room to stand at a position."""
+        return any(math.dist(robot, place) < self.robot_apart_m + GAP_M for robot in self.robots())
+
     def hear(self, robot: str, state: State, now_s: float) -> None:
         """Note where a robot is."""
         self._robots[robot] = state, now_s
@@ -113,6 +117,10 @@ class Passing:
             return leg
         self._waits_since_s = min(self._waits_since_s, now_s)
         return STANDING
+
+    def stop_waiting(self) -> None:
+        """Note that the person stands for a reason of their own, and so does not run out of patience with a robot."""
+        self._waits_since_s = math.inf
 
     def step_aside(self, position: Point, now_s: float) -> Point | None:
         """Return a position away from the robots if the person has waited too long, and None otherwise."""

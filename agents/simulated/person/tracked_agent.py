@@ -44,6 +44,7 @@ from agents.simulated.person.straying import Straying
 from agents.simulated.person.way_come import WayCome
 from agents.simulated.person.whims import Whims
 from planning.environment import Environment
+from planning.environment.certain_sight import pulled_inside
 from protocol.keys import AGENT
 from protocol.messages import Goal, GoalReply, Intent, LyingReport, Mode, Point, State
 
@@ -249,9 +250,8 @@ class TrackedAgent:
 
         rides_to = None
         if self._storeys is not None:
-            follower = (
-                self._trail.back(position) if self._heeding and self._heeding.counsel == "back" else self._follower
-            )
+            goes_back = self._heeding is not None and self._heeding.counsel == "back"
+            follower = self._trail.follower if goes_back else self._follower
             self._leg = self._storeys.slow(self._leg, position)
             rides_to = self._storeys.ride(follower, position, now_s)
 
@@ -318,16 +318,25 @@ class TrackedAgent:
 
         if heeding.counsel == "back" and not heeding.steps_back:
             end = heeding.returns_to or (self._trail.entrance if heeding.leaves else None)
-            return self._steer(self._trail.back(position, end), position, now_s)
+            follower = self._trail.back(position, end and self._make_free(end), self._passing.is_taken)
+            return self._steer(follower, position, now_s)
         if (place := heeding.waits_at()) is not None and self._mode == "moving":
-            return self._steer(self._trail.towards(position, place), position, now_s)
+            return self._steer(self._trail.towards(position, self._make_free(place)), position, now_s)
 
         if self._trail.forward(position) and self._mode == "moving" and self._follower.target is not None:
             self._go(position, self._follower.target, now_s)
-        if not heeding.pace or self._whims.stands(now_s):
+        if not heeding.pace:
+            self._passing.stop_waiting()
+            return STANDING
+        if self._whims.stands(now_s):
             return STANDING
         leg = self._steer(self._follower, position, now_s)
         return Leg((heeding.pace * leg.velocity[0], heeding.pace * leg.velocity[1]), leg.lasts_s / heeding.pace)
+
+    def _make_free(self, place: Point) -> Point:
+        """The nearest position at which the person can stand. Advice names rounded positions, on the team's map."""
+        x, y = pulled_inside(self._free, place)[0].tolist()
+        return x, y
 
     def _turn_back(self, heeding: Heeding, position: Point, now_s: float) -> None:
         """Go on if the goal lies back along the walked path. Otherwise give up the goal, if it is the person's own."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Final
 
@@ -34,7 +34,10 @@ class WayCome:
     def __init__(self, routes: Routes, speed_m_s: float, building: Building | None = None) -> None:
         self._places: deque[Point] = deque(maxlen=STEPS)
         self._routes = routes
-        self._follower = PathFollower(routes, speed_m_s, building)
+        self.follower = PathFollower(routes, speed_m_s, building)
+        """Leads the person while they go back or aside."""
+        self._has_left_path = False
+        """Whether the person has gone back or aside since they last walked towards their goal."""
         self._turned_at: Point = (math.inf, math.inf)
         """The position at which the person last began to go back."""
         self.entrance: Point | None = None
@@ -44,13 +47,15 @@ class WayCome:
         go on."""
 
     def forward(self, position: Point) -> bool:
-        """Note a position at which the person is not going back. Return whether they were going back until now."""
+        """Note a position at which the person is not going back. Return whether they had left their path."""
         self.entrance = self.entrance or position
         if not self._places or math.dist(position, self._places[-1]) >= STEP_M:
             self._places.append(position)
-        went_back = self._follower.target is not None
-        self._follower.stop()
-        return went_back
+
+        had_left_path = self._has_left_path
+        self._has_left_path = False
+        self.follower.stop()
+        return had_left_path
 
     def leads_back(self, position: Point, path: Sequence[Point]) -> bool:
         """Whether a path sets off towards where the person came from, and avoids the position of their last turn.
@@ -75,19 +80,26 @@ class WayCome:
 
     def towards(self, position: Point, place: Point) -> PathFollower:
         """Return the follower that leads the person to the position at which they are told to wait; metres."""
-        if self._follower.target != place:
+        self._has_left_path = True
+        if self.follower.target != place:
             with suppress(Unreachable):
-                self._follower.go(position, place)
-        return self._follower
+                self.follower.go(position, place)
+        return self.follower
 
-    def back(self, position: Point, place: Point | None = None) -> PathFollower:
-        """Return the follower that leads the person back to ``place``, or along the remembered path if it is None."""
-        self._turned_at = position if self._follower.target is None else self._turned_at
+    def back(self, position: Point, place: Point | None, is_taken: Callable[[Point], bool]) -> PathFollower:
+        """Return the follower that leads the person back to ``place``, or along the remembered path if it is None.
+
+        The person skips a remembered position that ``is_taken`` by a robot, and so walks round that robot.
+        """
+        self._turned_at = self._turned_at if self._has_left_path else position
+        self._has_left_path = True
         if place is not None:
             while self._places and math.dist(position, self._places[-1]) < BEHIND_M:
                 self._places.pop()
             return self.towards(position, place)
-        while self._places and (self._follower.target is None or self._follower.arrived):
+
+        follower = self.follower
+        while self._places and (follower.target is None or follower.arrived or is_taken(follower.target)):
             with suppress(Unreachable):
-                self._follower.go(position, self._places.pop())
-        return self._follower
+                follower.go(position, self._places.pop())
+        return follower

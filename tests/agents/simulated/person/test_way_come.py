@@ -19,3 +19,11 @@ def test_a_person_who_has_stopped_on_their_way_back_from_the_limit_may_go_on_bac
         way.forward((float(x_m), 1.5))
     way.left_limit = (20.0, 1.5)
     assert [way.leads_back((16.0, 1.5), [(x_m, 1.5)]) for x_m in (1.0, 29.0)] == [True, False]
+
+
+def test_a_person_who_went_back_needs_a_new_path_also_after_advice_that_they_could_not_follow():
+    way = WayCome(GeodesicMap(Environment([(0, 0), (30, 0), (30, 3), (0, 3)])), 1.3)
+    assert not any(way.forward((float(x_m), 1.5)) for x_m in range(1, 21))
+    way.back((20.5, 1.5), None, lambda _: False)
+    assert way.towards((17.0, 1.5), (17.0, 9.0)).target is None
+    assert way.forward((17.0, 1.5)) and not way.forward((17.0, 1.5))

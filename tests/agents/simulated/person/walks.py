@@ -12,6 +12,7 @@ from agents.core.composite_role import Mind
 from agents.core.role import Heard
 from agents.mission import Behaviour, Scripted
 from agents.simulated.person.behaviour import begin
+from agents.simulated.person.heeding import Heeding
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from protocol.keys import Address
@@ -29,11 +30,14 @@ START = (1.0, 1.0)
 class Walk:
     """An agent among robots that stand."""
 
-    def __init__(self, ground: Environment, behaviour: Behaviour, **changes: object) -> None:
+    def __init__(
+        self, ground: Environment, behaviour: Behaviour, heeding: Heeding | None = None, **changes: object
+    ) -> None:
         mission = structs.replace(make_mission(), behaviour=behaviour, **changes)
         free = ground.inflated(mission.agent_radius_m, containing=START)
         passing = passing_of(mission, ground, free)
-        agent = walker_of(mission, free, GeodesicMap(free), begin(mission.behaviour, mission.seed, free), passing)
+        routine = begin(mission.behaviour, mission.seed, free)
+        agent = walker_of(mission, free, GeodesicMap(free), routine, passing, heeding)
         self.life = Life(Mind([agent]), START, mission.agent_speed_m_s)
         self.places: list[Point] = []
 
