@@ -22,6 +22,9 @@ STEPS: Final = 200
 BEHIND_M: Final = 2.0
 """The direction back is the direction to an earlier position. That position is at least this far away."""
 
+RECENT_STEPS: Final = 10
+"""Number of the latest such positions that count as directions back. The very latest may lie on a side trip."""
+
 
 class WayCome:
     """Remembers a simulated person's path, so that they can walk back along it.
@@ -63,9 +66,9 @@ class WayCome:
         A person who has turned back last came from the position at which the team was at its limit. For that person,
         any path that leads away from this position counts as leading back.
         """
-        behind = next((one for one in reversed(self._places) if math.dist(one, position) >= BEHIND_M), None)
+        behind = [one for one in self._places if math.dist(one, position) >= BEHIND_M][-RECENT_STEPS:]
         ahead = walk(np.array([position, *path]), STEP_M * np.arange(1.0, 8.0, 0.5))
-        if behind is None or np.hypot(*(ahead - self._turned_at).T).min() < 0.5 * STEP_M:
+        if not behind or np.hypot(*(ahead - self._turned_at).T).min() < 0.5 * STEP_M:
             return False
 
         x, y = ahead[2].tolist()
@@ -74,7 +77,7 @@ class WayCome:
         try:  # compare path lengths, because a room beside the corridor lies in the same direction as the corridor
             if limit is not None and math.dist(position, limit) >= STEP_M:
                 return length(path_to((x, y), limit)) > length(path_to(position, limit))
-            return length(path_to((x, y), behind)) < length(path_to(position, behind))
+            return any(length(path_to((x, y), one)) < length(path_to(position, one)) for one in behind)
         except ValueError:
             return False
 

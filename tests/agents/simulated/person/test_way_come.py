@@ -27,3 +27,12 @@ def test_a_person_who_went_back_needs_a_new_path_also_after_advice_that_they_cou
     way.back((20.5, 1.5), None, lambda _: False)
     assert way.towards((17.0, 1.5), (17.0, 9.0)).target is None
     assert way.forward((17.0, 1.5)) and not way.forward((17.0, 1.5))
+
+
+def test_the_way_back_does_not_have_to_repeat_a_side_trip():
+    way = WayCome(GeodesicMap(Environment([(0, 0), (30, 0), (30, 8), (0, 8)])), 1.3)
+    along_hall = [(float(x_m), 1.0) for x_m in range(1, 19)]
+    side_trip = [(19.0, 2.5), (20.0, 4.0), (20.0, 3.0), (20.0, 2.0)]
+    for position in (*along_hall, *side_trip):
+        way.forward(position)
+    assert [way.leads_back((20.0, 1.0), [(x_m, 1.0)]) for x_m in (1.0, 29.0)] == [True, False]
