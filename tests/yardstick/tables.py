@@ -159,7 +159,7 @@ def show_headline(root: Path, folder: Path) -> str:
 
     walks = " or ".join(dict.fromkeys(map(_count_walks, _by_line(shown).values())))
     rows = list(_by_line(results).values())
-    below = f"Walks in each row: {walks}. Over all {len(rows)} measured rows, some with slower robots:"
+    below = f"Walks in each row: {walks}. Over all {len(rows)} rows on our own floors, some with slower robots:"
     sentences = filter(None, (_tell_advice(rows), _tell_dropped_radios(rows)))
     return "\n".join((table, "", below, "", *(f"- {text}" for text in sentences)))
 
