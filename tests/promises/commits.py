@@ -4,11 +4,22 @@ from __future__ import annotations
 
 from pathlib import Path
 
-COMMITS = ("6fd154e", "13aa97f1", "8d885418", "342f85a7", "afe5d3ba", "2c477553", "e0890404", "e8502518", "389ad7c7")
+COMMITS = (
+    "6fd154e",
+    "13aa97f1",
+    "8d885418",
+    "342f85a7",
+    "afe5d3ba",
+    "2c477553",
+    "e0890404",
+    "e8502518",
+    "389ad7c7",
+    "fb9d16f0",
+)
 
 FOLDERS = {commit: Path(__file__).with_name(commit) for commit in COMMITS}
 
-WITH_RUNS = ("8d885418", "342f85a7", "afe5d3ba", "2c477553", "e0890404", "e8502518", "389ad7c7")
+WITH_RUNS = ("8d885418", "342f85a7", "afe5d3ba", "2c477553", "e0890404", "e8502518", "389ad7c7", "fb9d16f0")
 """The commits whose folders hold a live run in ``run``."""
 
 SAMPLES_0_10 = Path(__file__).with_name("a9964226")

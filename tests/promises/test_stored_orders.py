@@ -1,7 +1,8 @@
 """The signed orders that robot2 stored in the live run of commit afe5d3ba still bind it after a restart.
 
 The operator held robot1, let it go on, held robot2, and sent robot1 to a position. Then the operator closed an area,
-opened it, and closed another one. In the later runs, the operator only held robot2.
+opened it, and closed another one. In the later runs, the operator only held robot2. In the run of
+commit fb9d16f0, the operator typed ``sightline order open 6.5,2.5 8,3.7``, across the wall between hall and lab.
 """
 
 from __future__ import annotations
@@ -11,14 +12,22 @@ import shutil
 
 import msgspec
 import pytest
+from typer.testing import CliRunner
 
 from agents.belief.team.standing_orders import StandingOrders
 from agents.mapping.closed_areas import closed_areas
+from agents.mapping.map_orders import MapDesk
+from agents.mapping.map_tables import Atlas
+from agents.mapping.revising import revise
 from agents.mission import read_mission
 from agents.peer.composition import Casting
 from agents.peer.team_identity import identity_of
 from agents.peer.voter_file import VoterFile
+from launcher.cli import app
+from planning.environment import Environment
+from protocol.election.roster import Roster
 from protocol.messages import Instruction, Term
+from protocol.orders.ledger import Ledger
 from protocol.orders.notary import Notary
 from tests.promises.commits import FOLDERS
 from tests.promises.stored_json import without_news
@@ -72,3 +81,32 @@ def test_the_hold_of_a_later_run_keeps_its_signature_and_binds(commit, epoch, le
 
 def test_another_voter_accepts_the_stored_signatures(ledger):
     assert vouched(MISSION, ledger) == 7 * [True]
+
+
+OPENED = FOLDERS["fb9d16f0"] / "run"
+
+
+def assert_only_the_ordered_wall_is_gone(floor):
+    assert [floor.line_of_sight((x, 2.0), (x, 4.0)) for x in (6.4, 6.6, 7.9, 8.1)] == [False, True, True, False]
+
+
+def test_the_map_of_the_run_lacks_the_opened_wall(tmp_path):
+    done = CliRunner().invoke(app, ["review", str(OPENED), "--map", str(tmp_path / "corrected.json")])
+    assert done.exit_code == 0, done.output
+    assert_only_the_ordered_wall_is_gone(Environment.load(tmp_path / "corrected.json"))
+
+
+def test_a_leader_that_has_yet_to_carry_out_the_stored_open_removes_the_wall(tmp_path):
+    shutil.copytree(OPENED / "promises", tmp_path / "promises")
+    file = VoterFile(tmp_path, "robot2")
+    file.read(team="flat", incarnation=1)
+    undone = Ledger(msgspec.structs.replace(entry, done=False) for entry in file.instructed.entries)
+
+    casting = Casting.load(read_mission(OPENED / "mission.json"), OPENED)
+    mind, _ = casting.cast("robot2", incarnation=1, instructed=undone)
+    book = next(part for part in mind.parts if isinstance(part, StandingOrders)).book
+    atlas = Atlas(casting.roadmap)
+    plan = atlas.plan.corrections
+    news = MapDesk(book, Roster(("base", "robot1", "robot2")), "robot2").news(plan)
+
+    assert_only_the_ordered_wall_is_gone(revise(atlas, plan, (2, 1), None, news, now_s=0.0).tables.world.free)

@@ -42,6 +42,7 @@ RECORDS = {
     "e8502518-survey": {"track", "office", "measured", "told", "stepped"},
     "389ad7c7": {"track", "decision", "office", "estimate", "measured", "told"},
     "a9964226": {"track", "decision", "office", "estimate", "measured", "told"},
+    "fb9d16f0": {"track", "decision", "office", "estimate", "measured", "told", "order_received"},
 }
 """Some kinds of records that each run has."""
 
@@ -133,6 +134,7 @@ REPORTED = {
     "e8502518-survey": "By the survey of this run",
     "389ad7c7": "robot2 came too late",
     "a9964226": "the planned links do not reach the person yet",
+    "fb9d16f0": "1 area opened by an operator",
 }
 """Words in the report of each run that has no takeover."""
 

@@ -13,7 +13,7 @@ from tests.promises.csv_files import read_table
 from tests.promises.stored_json import without_news
 
 
-@pytest.mark.parametrize("name", ["e8502518", "e8502518-rover", "389ad7c7", "a9964226"])
+@pytest.mark.parametrize("name", ["e8502518", "e8502518-rover", "389ad7c7", "a9964226", "fb9d16f0"])
 def test_each_table_has_its_stored_rows_columns_and_values(name: str, tmp_path: Path) -> None:
     done = CliRunner().invoke(app, ["review", str(RUNS[name]), "--csv", str(tmp_path)])
     assert done.exit_code == 0, done.output
