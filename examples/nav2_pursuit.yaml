@@ -31,5 +31,5 @@ velocity_smoother:
     max_velocity: [2.0, 0.0, 2.0]  # those of a Jackal
     min_velocity: [-0.5, 0.0, -2.0]
     # By default it brakes at 2.5 m/s², but the guard counts on deceleration_m_s2. Give that, 0, and turning_rad_s2.
-    max_accel: [3.0, 0.0, 8.0]
-    max_decel: [-3.0, 0.0, -8.0]
+    max_decel: [-3.0, 0.0, -4.0]
+    max_accel: [2.0, 0.0, 4.0]  # acceleration_m_s2, 0, and turning_rad_s2

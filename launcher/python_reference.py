@@ -56,7 +56,9 @@ PUBLIC: Final = {
             f"agents.driver:{name}": ALL
             for name in ("Driver", "ClockedDriver", "AgentDriver", "Pose", "Ranged", "Scan", "Battery")
         },
-        "agents.driver:WheelLimits": "gain_m_s2 turning_rad_s turn_gain_rad_s2 latency_s wheel_m_s axle_m reverses",
+        "agents.driver:WheelLimits": (
+            "gain_m_s2 brake_m_s2 turning_rad_s turn_gain_rad_s2 latency_s wheel_m_s axle_m reverses"
+        ),
     },
     "Connect a sensor": {
         f"agents.sensor:{name}": ALL for name in ("Sensor", "SlantRange", "MotionReading", "SensorTeam")

@@ -20,7 +20,7 @@ class WheelLimits:
     """The kinematic limits of a differential drive."""
 
     gain_m_s2: float = GAIN_M_S2
-    """Greatest acceleration, and deceleration."""
+    """Greatest acceleration. Without ``brake_m_s2``, it is also the deceleration."""
     turning_rad_s: float = TURN_RAD_S
     """Greatest turning rate."""
     turn_gain_rad_s2: float = TURN_GAIN_RAD_S2
@@ -37,6 +37,13 @@ class WheelLimits:
     timeout_s: float = 0.0
     """The longest time for which the base keeps the last commanded velocity if the driver's process or computer dies.
     The time counts from that command. Leave it at 0 if the base itself ends each command after its ``valid_for_s``."""
+    brake_m_s2: float | None = None
+    """The deceleration that the robot always reaches, if it differs from the acceleration."""
+
+    @property
+    def deceleration_m_s2(self) -> float:
+        """The deceleration that the robot always reaches."""
+        return self.brake_m_s2 or self.gain_m_s2
 
     def within_wheels(self, speed_m_s: float, turning_rad_s: float) -> tuple[float, float]:
         """Return the speed and the turning rate, reduced to the wheels' limits. Turning takes precedence."""

@@ -11,6 +11,7 @@ from agents.hardware.checked_answers import Wrong
 
 RANGES: Final = {
     "gain_m_s2": (0.01, 100.0),
+    "brake_m_s2": (0.01, 100.0),
     "turning_rad_s": (0.01, 100.0),
     "turn_gain_rad_s2": (0.01, 1000.0),
     "latency_s": (0.0, 2.0),
@@ -20,7 +21,7 @@ RANGES: Final = {
 }
 """The least and the greatest value of each field."""
 
-OPTIONAL: Final = ("latency_s", "wheel_m_s", "axle_m")
+OPTIONAL: Final = ("brake_m_s2", "latency_s", "wheel_m_s", "axle_m")
 
 
 def checked_limits(answer: Any, driver: object, pose: Pose) -> WheelLimits | Wrong | None:

@@ -56,7 +56,8 @@ class Wheels:
 
     def approach(self, wanted: Wheels, for_s: float, limits: WheelLimits = BUILT_IN_LIMITS) -> Wheels:
         """Return the velocity after ``for_s`` of accelerating towards ``wanted``."""
-        gain = for_s * limits.gain_m_s2
+        is_braking = self.speed_m_s * (wanted.speed_m_s - self.speed_m_s) < 0.0
+        gain = for_s * (limits.deceleration_m_s2 if is_braking else limits.gain_m_s2)
         turn_gain = for_s * limits.turn_gain_rad_s2
         return Wheels(
             self.speed_m_s + max(-gain, min(gain, wanted.speed_m_s - self.speed_m_s)),
@@ -88,11 +89,13 @@ def foresee(
     x, y = here
     speed = wheels.speed_m_s
     turning = wheels.turning_rad_s
-    gain = tick_s * limits.gain_m_s2
+    speeding_up = tick_s * limits.gain_m_s2
+    slowing_down = tick_s * limits.deceleration_m_s2
     turn_gain = tick_s * limits.turn_gain_rad_s2
     for wanted in decided:  # the same as `Wheels.approach`, but four times faster
         more = wanted.speed_m_s - speed
         faster = wanted.turning_rad_s - turning
+        gain = slowing_down if speed * more < 0.0 else speeding_up
         speed += gain if more > gain else -gain if more < -gain else more
         turning += turn_gain if faster > turn_gain else -turn_gain if faster < -turn_gain else faster
         heading_rad += tick_s * turning
@@ -179,7 +182,7 @@ def _aim(ahead: Sequence[Point], here: Point) -> Point:
 
 def _fastest(ahead: Sequence[Point], speed_m_s: float, limits: WheelLimits) -> float:
     """Return the greatest speed from which the body can slow down for the bends ahead, and stop at the path's end."""
-    slows = 2.0 * BRAKES * limits.gain_m_s2
+    slows = 2.0 * BRAKES * limits.deceleration_m_s2
     along_m = 0.0
     turns: list[tuple[float, float]] = []
     for number, (a, b) in enumerate(pairwise(ahead)):

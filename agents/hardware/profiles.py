@@ -15,12 +15,12 @@ turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.
               field in ``turtlebot4_description/urdf/sensors/rplidar.urdf.xacro``, and the 0.135 s between the scans of
               a real robot in ethanckim/MTE544_student, ``laser_content_spiral.csv``.
 jackal        Footprint (0.508 m by 0.432 m), and topics of odometry and scan: clearpathrobotics/clearpath_nav2_demos,
-              ``config/j100/nav2.yaml``. Speed: clearpath_control's ``config/j100/control.yaml``. Braking: our choice,
-              well below the 10 m/s² of that Nav2 file. Turning: half of the 4 rad/s in ``control.yaml``. At the full
-              rate, the robot would leave its path by more than 0.1 m in bends. Timeout: the default of ros2_control's
-              ``diff_drive_controller``. Angular acceleration: our choice, a third of what ``control.yaml`` allows. It
-              reaches the full turning rate in 0.25 s. ``control.yaml`` has no limit for a single wheel. Scanner: the
-              Hokuyo UST in clearpath_sensors_description's ``urdf/hokuyo_ust.urdf.xacro``.
+              ``config/j100/nav2.yaml``. Speed and both accelerations: clearpath_common 2.9 (Jazzy),
+              ``clearpath_control/config/j100/control/diff_4wd.yaml``. That file has no limit for a single wheel.
+              Braking: three quarters of its 4 m/s². The file limits the wheels' commands, and a loaded robot on a
+              smooth floor may brake less. Turning: half of its 4 rad/s. At the full rate, the robot would leave its
+              path by more than 0.1 m in bends. Timeout: the default of ros2_control's ``diff_drive_controller``.
+              Scanner: the Hokuyo UST in clearpath_sensors_description's ``urdf/hokuyo_ust.urdf.xacro``.
 go2           Unitree's data sheet, as dealers quote it: 0.70 m by 0.31 m when standing, 2.5 m/s for the slowest
               model, and steps of 0.15 m. The robot keeps a command for 1 s: Unitree, Motion Services Interface V2.0.
               All else is from abizovnuralem/go2_ros2_sdk. Footprint and both accelerations:
@@ -31,7 +31,7 @@ go2           Unitree's data sheet, as dealers quote it: 0.70 m by 0.31 m when s
               of an RPLIDAR, and that it needs the watchdog. Its speed on stairs is the default of all robots.
 ============  ======================================================================================================
 
-Each robot accelerates as hard as it brakes. The constants below name the sources of the other values.
+Only the Jackal brakes harder than it accelerates. The constants below name the sources of the other values.
 No maker bounds the error of the pose. All these robots localise by AMCL, and Sightline bounds AMCL's error by scans.
 """
 
@@ -112,6 +112,8 @@ class RobotProfile:
     added_lidar_m_s: float | None = None
     """The top speed if the owner states a longer reach of the scanner; None if the scanner does not limit the speed."""
     deceleration_m_s2: float
+    acceleration_m_s2: float | None = None
+    """None: the robot accelerates as hard as it brakes."""
     turning_rad_s: float | None = None
     turning_rad_s2: float | None = None
     wheel_m_s: float | None = None
@@ -193,10 +195,11 @@ PROFILES: Final[dict[ProfileName, RobotProfile]] = {
         footprint=rectangle(0.508, 0.432),
         speed_m_s=2.0,
         deceleration_m_s2=3.0,
+        acceleration_m_s2=2.0,
         timeout_s=ROS_TIMEOUT_S,
         configured_timeout_s=SHORT_TIMEOUT_S,
         turning_rad_s=2.0,
-        turning_rad_s2=8.0,
+        turning_rad_s2=4.0,
         scanner=ScannerLimits(rate_hz=40.0, reach_m=30.0, field_deg=270.0, model="hokuyo"),
         ros2={
             "odometry": "platform/odom/filtered",

@@ -361,7 +361,7 @@ def _read_wheels(wheels: Mapping[str, Any] | None) -> WheelLimits | None:
         return None
     needed = RANGES.keys() - {*OPTIONAL, "timeout_s"}
     if not isinstance(wheels, Mapping) or not needed <= wheels.keys() <= RANGES.keys():
-        optional = "perhaps latency_s, timeout_s, or wheel_m_s with axle_m"
+        optional = "perhaps brake_m_s2, latency_s, timeout_s, or wheel_m_s with axle_m"
         raise ValueError(f"wheels has to be a table of gain_m_s2, turning_rad_s, turn_gain_rad_s2 and {optional}")
     for field, value in wheels.items():
         least, most = RANGES[field]

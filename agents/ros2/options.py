@@ -72,7 +72,7 @@ class Ros2Options:
     latency_s: float = 0.15
     """The time until a command shows its effect in the odometry."""
     acceleration_m_s2: float = 1.0
-    """The acceleration and the deceleration that the robot always reaches."""
+    """The acceleration that the robot always reaches."""
     turning_rad_s: float = 1.0
     """The robot's greatest turning rate."""
     domain: int | None = None
@@ -149,6 +149,8 @@ class Ros2Options:
     cloud_least_m: float = 0.1
     """The distance from the body's origin at which the lidar's points begin. The robot treats all nearer floor as
     unseen."""
+    deceleration_m_s2: float | None = None
+    """The deceleration that the robot always reaches. Default: ``acceleration_m_s2``."""
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards", "cloud"
@@ -212,6 +214,7 @@ class Ros2Options:
             axle_m=self.axle_m,
             reverses=self.reverses,
             timeout_s=self.command_timeout_s,
+            brake_m_s2=self.deceleration_m_s2,
         )
 
     def _check_cloud(self) -> None:
@@ -230,7 +233,8 @@ class Ros2Options:
             raise ValueError(f'namespace = {given!r} is invalid; write it as "/j100_0001", or "" for none')
 
     def _check_values(self) -> None:
-        optional = (key for key in ("turning_rad_s2", "wheel_m_s", "axle_m") if getattr(self, key) is not None)
+        may_be_missing = ("deceleration_m_s2", "turning_rad_s2", "wheel_m_s", "axle_m")
+        optional = (key for key in may_be_missing if getattr(self, key) is not None)
         for key in ("latency_s", "acceleration_m_s2", "turning_rad_s", "battery_full", *optional):
             value = getattr(self, key)
             is_number = isinstance(value, int | float) and 0.0 <= value < math.inf

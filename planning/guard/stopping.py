@@ -63,7 +63,7 @@ def track_velocities(body: Body, motion: Motion, wished_m_s: Floats, turnings_ra
     """
     state = motion.state
     dynamics = body.dynamics
-    told_m_s = list_speeds(state.speed_m_s, wished_m_s, dynamics.gain_m_s2 * body.lasts_s)
+    told_m_s = list_speeds(state.speed_m_s, wished_m_s, dynamics, body.lasts_s)
     found = stop_on_wheels(
         state,
         motion.sideways_m_s,
@@ -94,19 +94,19 @@ def track_paths(body: Body, motion: Motion, wished_m_s: Floats, paths: Floats) -
     """The tracks of a body that follows paths (n, m, 2) at speeds (n,), and stops at their ends at the latest."""
     speed_m_s = motion.state.speed_m_s
     dynamics = body.dynamics
-    told_m_s = list_speeds(speed_m_s, wished_m_s, dynamics.gain_m_s2 * (body.late_s + 2.0 * body.lasts_s))
+    told_m_s = list_speeds(speed_m_s, wished_m_s, dynamics, body.late_s + 2.0 * body.lasts_s)
     found = stop_along(paths, motion.fastest_m_s, speed_m_s, dynamics.brake_m_s2, told_m_s, body.late_s, body.obeys_s)
     return StoppingTracks(told_m_s, *found)
 
 
 @kernel
-def list_speeds(speed_m_s: float, wished_m_s: Floats, change_m_s: float) -> Floats:
-    """The speeds (n, SPEEDS) to try for n requested speeds. One command changes the speed by ``change_m_s`` at most."""
+def list_speeds(speed_m_s: float, wished_m_s: Floats, dynamics: Dynamics, for_s: float) -> Floats:
+    """The speeds (n, SPEEDS) to try for n requested speeds, among those that the body reaches within ``for_s``."""
     speeds_m_s = np.empty((len(wished_m_s), SPEEDS))
     for i in range(len(wished_m_s)):
         sign = -1.0 if wished_m_s[i] < 0.0 else 1.0
-        most_m_s = min(abs(wished_m_s[i]), max(sign * speed_m_s, 0.0) + change_m_s)
-        least_m_s = min(max(sign * speed_m_s - change_m_s, 0.0), most_m_s)
+        most_m_s = min(abs(wished_m_s[i]), max(sign * speed_m_s, 0.0) + dynamics.gain_m_s2 * for_s)
+        least_m_s = min(max(sign * speed_m_s - dynamics.brake_m_s2 * for_s, 0.0), most_m_s)
         for k in range(SPEEDS):
             tried_m_s = most_m_s - (most_m_s - least_m_s) * k / SPEEDS
             # The 1e-6 keeps a rounding error from lifting a speed above the threshold.

@@ -39,7 +39,9 @@ class Limits(NamedTuple):
 
     top_m_s: float
     gain_m_s2: float
-    """Acceleration and deceleration; infinite for a robot that changes its speed at once."""
+    """Acceleration; infinite for a robot that changes its speed at once."""
+    brake_m_s2: float
+    """Deceleration; infinite for such a robot too."""
     turning_rad_s: float
     """Infinite for a robot that drives in any direction."""
     unaware_s: float
@@ -58,7 +60,7 @@ class Limits(NamedTuple):
     """Time after which a hidden person may have walked on."""
 
 
-TOP, GAIN, TURNING, UNAWARE, GROUND, TOUCH, PERSON_TOP, RANGING, CRAWL, CREEP, WAIT = range(len(Limits._fields))
+TOP, GAIN, BRAKE, TURNING, UNAWARE, GROUND, TOUCH, PERSON_TOP, RANGING, CRAWL, CREEP, WAIT = range(len(Limits._fields))
 
 
 class PersonState(NamedTuple):
@@ -172,7 +174,7 @@ def _drive(
             off_rad = (course_rad - motions[row, 1] + math.pi) % (2.0 * math.pi) - math.pi
             turn_rad = min(max(off_rad, -own[TURNING] * tick_s), own[TURNING] * tick_s)
             facing = max(math.cos(off_rad - turn_rad), 0.0)
-            braking_m_s = math.sqrt(2.0 * own[GAIN] * left_m[row])
+            braking_m_s = math.sqrt(2.0 * own[BRAKE] * left_m[row])
             speed_m_s = min(facing * own[TOP], motions[row, 0] + own[GAIN] * tick_s, braking_m_s)
 
             speed_m_s = _queue(speed_m_s, row, course_rad, limits, positions)
@@ -259,7 +261,7 @@ def _permit(
     high_m_s = wished_m_s
     tried_m_s = wished_m_s
     for _ in range(1 + HALVINGS):
-        brakes_s = tried_m_s / own[GAIN]
+        brakes_s = tried_m_s / own[BRAKE]
         stopping_m = tried_m_s * (own[UNAWARE] + 0.5 * brakes_s)
         needed_m = touch_m + approach_m(away_m_s, top_m_s, own[RANGING] + own[UNAWARE] + brakes_s)
         if max(ahead_m - stopping_m, 0.0) ** 2 + aside_m**2 < needed_m**2:

@@ -74,21 +74,22 @@ class SteeredBody(Body):
         period_s = 1.0 / rates.control_hz
         limits = wheels or robot.wheel_limits
 
-        # The kind of command, the acceleration and the delay follow from the stated braking.
+        # The kind of command, the deceleration and the delay follow from the stated braking.
         takes: Literal["velocities", "paths", "steps"] = "steps"
-        gain_m_s2 = math.inf
+        brake_m_s2 = math.inf
         late_s = 0.0
         if robot.braking_s:
             brakes_s = max(2.0 * (robot.braking_s - robot.braking_m / top_m_s), 1e-3)
             takes = "velocities" if wheels else "paths"
-            gain_m_s2 = top_m_s / brakes_s
+            brake_m_s2 = top_m_s / brakes_s
             late_s = max(robot.braking_s - brakes_s, 0.0)
         usual_s = USUAL_DELAY * late_s
         unsure_s = 0.0
         if takes == "velocities":
-            gain_m_s2 = min(gain_m_s2, limits.gain_m_s2)
+            brake_m_s2 = min(brake_m_s2, limits.deceleration_m_s2)
             usual_s = limits.latency_s or usual_s
             unsure_s = robot.has_driver * (max(late_s - usual_s, 0.0) if limits.latency_s else usual_s)
+        gain_m_s2 = brake_m_s2 if takes == "steps" or limits.brake_m_s2 is None else limits.gain_m_s2
 
         # A velocity begins at the robot's pose, so only half of the tracking error can build up until it stands.
         slack_m = 0.5 * robot.tracking_error_m
@@ -107,7 +108,7 @@ class SteeredBody(Body):
                 float(top_m_s),
                 REVERSE_SHARE * top_m_s * reverses,
                 float(gain_m_s2),
-                float(gain_m_s2),
+                float(brake_m_s2),
                 float(turning_rad_s),
                 float(limits.turn_gain_rad_s2),
                 period_s,

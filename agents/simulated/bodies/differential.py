@@ -269,7 +269,7 @@ class DifferentialDriver:
         )
         fastest_m_s = self._fastest_m_s
         if now_s >= self._until_s:
-            fastest_m_s = max(0.0, abs(wheels.speed_m_s) - TICK_S * self._limits.gain_m_s2)
+            fastest_m_s = max(0.0, abs(wheels.speed_m_s) - TICK_S * self._limits.deceleration_m_s2)
             if fastest_m_s == 0.0:
                 self._way = ()
                 return REST

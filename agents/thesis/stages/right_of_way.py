@@ -64,7 +64,7 @@ class RightOfWay:
             wished_m_s = math.hypot(*leg.velocity)
             step = slowed(leg, position, 1.0, body.lasts_s)
             path = np.array([[position, *step.way]])
-            speeds = list_speeds(0.0, np.array([wished_m_s]), math.inf)
+            speeds = list_speeds(0.0, np.array([wished_m_s]), body.dynamics, math.inf)
             found = stop_along(
                 path, before_m_s, before_m_s, body.dynamics.brake_m_s2, speeds, body.late_s, body.lasts_s
             )

@@ -8,9 +8,9 @@ from typing import Any, Final
 
 from agents.core.plug_ins import DriverChoice
 from agents.core.scanner_limits import ScannerLimits
-from agents.core.wheel_limits import BUILT_IN_LIMITS, USUAL_DELAY, WheelLimits
+from agents.core.wheel_limits import BUILT_IN_LIMITS, GAIN_M_S2, USUAL_DELAY, WheelLimits
 from agents.hardware.profiles import PROFILES, ROS_TIMEOUT_S
-from launcher.describe.scenario_file.robot_tables import ROS_2, Robots, wheel_speed_m_s
+from launcher.describe.scenario_file.robot_tables import ROS_2, Robots, own_acceleration_m_s2, wheel_speed_m_s
 
 PATH_CANCEL_S: Final = 0.55
 """The time for which Nav2 still follows a path after Sightline has died. Then ``examples/ros2_follow_path.py`` cancels
@@ -21,10 +21,13 @@ def wheel_limits_of(robots: Robots, drivers: Sequence[DriverChoice]) -> WheelLim
     """The limits of wheeled robots with these drivers. Missing keys take the values of the built-in body."""
     usual_s = robots.usual_latency_s
     wheel_m_s = wheel_speed_m_s(robots)
+    acceleration_m_s2 = own_acceleration_m_s2(robots)
+    deceleration_m_s2 = robots.deceleration_m_s2 or GAIN_M_S2
     if robots.latency_s is not None and (usual_s is None or usual_s > robots.latency_s):
         usual_s = USUAL_DELAY * robots.latency_s
     stated = _stated(
-        gain_m_s2=robots.deceleration_m_s2,
+        gain_m_s2=acceleration_m_s2 or deceleration_m_s2,
+        brake_m_s2=None if acceleration_m_s2 is None else deceleration_m_s2,
         turning_rad_s=robots.turning_rad_s,
         turn_gain_rad_s2=robots.turning_rad_s2,
         latency_s=usual_s,

@@ -32,7 +32,7 @@ Error = Annotated[float, Meta(ge=0, le=10)]
 DoorMargin = Annotated[float, Meta(ge=DOOR_MARGIN_M, le=10)]
 Slip = Annotated[float, Meta(ge=0, le=0.5)]
 Latency = Annotated[float, Meta(ge=0, le=2)]
-Deceleration = Annotated[float, Meta(ge=0.1, le=100)]
+Acceleration = Annotated[float, Meta(ge=0.1, le=100)]
 Turning = Annotated[float, Meta(ge=0.1, le=100)]
 ScanRate = Annotated[float, Meta(ge=3, le=100)]
 ScanReach = Annotated[float, Meta(ge=3, le=200)]
@@ -53,6 +53,7 @@ _NEED_WHEELS = (
     "usual_latency_s",
     "command_timeout_s",
     "deceleration_m_s2",
+    "acceleration_m_s2",
     *TURNING_KEYS,
     "scan_field_deg",
 )
@@ -88,7 +89,8 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     slip: Slip | None = None
     scanner: bool | None = None
     latency_s: Latency | None = None
-    deceleration_m_s2: Deceleration | None = None
+    deceleration_m_s2: Acceleration | None = None
+    acceleration_m_s2: Acceleration | None = None
     usual_latency_s: Latency | None = None
     command_timeout_s: Latency | None = None
     turning_rad_s: Turning | None = None
@@ -113,8 +115,8 @@ class OwnTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     def differences(self) -> dict[str, Any]:
         """The values of this table that replace those of ``[robots]``. The driver and the sensors are left out."""
         given = {key: value for key, value in msgspec.structs.asdict(self).items() if value is not None}
-        if self.profile is not None:  # a model without a wheel limit must not inherit the limit of another model
-            given |= {"wheel_m_s": self.wheel_m_s, "axle_m": self.axle_m}
+        if self.profile is not None:  # a model that lacks a limit must not inherit it from another model
+            given |= {"wheel_m_s": self.wheel_m_s, "axle_m": self.axle_m, "acceleration_m_s2": self.acceleration_m_s2}
         apart = ("driver", "options", "sensors", "range_bound_m")
         return {key: value for key, value in given.items() if key not in apart}
 
@@ -199,8 +201,10 @@ class Robots(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=Tr
     (docs/reference/ros2.md#the-robot-must-stop-by-itself). 0 means that the base itself ends each command in time. No
     ROS 2 base does that. Default: 1 for a Go2, 0.2 for a simulated Jackal, 0.5 with any other profile or the ROS 2
     driver, and otherwise 0."""
-    deceleration_m_s2: Deceleration | None = None
-    """How hard a robot brakes and accelerates. Default: 3."""
+    deceleration_m_s2: Acceleration | None = None
+    """How hard a robot brakes. Default: 3."""
+    acceleration_m_s2: Acceleration | None = None
+    """How hard a robot accelerates. Default: ``deceleration_m_s2``, but at most 2 for a Jackal."""
     turning_rad_s: Turning | None = None
     """A robot's greatest turning rate. Default: 3."""
     turning_rad_s2: Turning | None = None
@@ -313,6 +317,14 @@ def wheel_speed_m_s(robots: Robots) -> float | None:
     return profile.unlocked_m_s if profile.unlocked_m_s and robots.speed_m_s > profile.speed_m_s else profile.wheel_m_s
 
 
+def own_acceleration_m_s2(robots: Robots) -> float | None:
+    """A robot's acceleration; None if it accelerates as hard as it brakes, as a model with weakened brakes does."""
+    if robots.acceleration_m_s2 is not None or robots.profile is None:
+        return robots.acceleration_m_s2
+    model_m_s2 = PROFILES[robots.profile].acceleration_m_s2
+    return model_m_s2 if model_m_s2 and model_m_s2 < (robots.deceleration_m_s2 or GAIN_M_S2) else None
+
+
 def is_outpaced(robot_m_s: float, person_m_s: float) -> bool:
     """Whether a robot is so much slower than a person that the person has to wait for it."""
     return robot_m_s < LEAST_PACE * person_m_s
@@ -338,6 +350,8 @@ def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[s
         stock = _stock_options(one, alone=list(graphs.values()).count(graph) == 1)
         if "scan" in options or not one.scanner:  # the profile's cloud is only for the profile's scan
             stock.pop("cloud", None)
+        if "acceleration_m_s2" in options:  # this option alone also states the deceleration
+            stock.pop("deceleration_m_s2", None)
         drivers[robot] = driver, stock | options
     return drivers
 
@@ -360,6 +374,8 @@ def _stock_options(robot: Robots, *, alone: bool) -> dict[str, Any]:
     limits = {key: getattr(robot, key) for key in TURNING_KEYS}
     limits |= {"wheel_m_s": wheel_speed_m_s(robot), "latency_s": robot.usual_latency_s}
     limits |= {"acceleration_m_s2": robot.deceleration_m_s2, "command_timeout_s": robot.command_timeout_s}
+    if (acceleration_m_s2 := own_acceleration_m_s2(robot)) is not None:
+        limits |= {"acceleration_m_s2": acceleration_m_s2, "deceleration_m_s2": robot.deceleration_m_s2}
     options |= {key: value for key, value in limits.items() if value is not None}
     if robot.profile is None:
         return options

@@ -28,6 +28,7 @@ def derive_limits(briefing: Briefing, name: str, *, has_wheels: bool) -> Limits:
     return Limits(
         top_m_s=body.top_m_s,
         gain_m_s2=body.dynamics.gain_m_s2,
+        brake_m_s2=body.dynamics.brake_m_s2,
         turning_rad_s=body.dynamics.turning_rad_s if has_wheels else math.inf,
         unaware_s=body.unaware_s,
         ground_m=body.ground_m,

@@ -60,7 +60,7 @@ def robot_model(mission: Mission, name: str, build: RobotBuild) -> Element:
         max_linear_velocity=build.robot_speed_m_s,
         min_angular_velocity=-limits.turning_rad_s,
         max_angular_velocity=limits.turning_rad_s,
-        min_linear_acceleration=-limits.gain_m_s2,
+        min_linear_acceleration=-limits.deceleration_m_s2,  # Gazebo's limits are signed, so they swap in reverse
         max_linear_acceleration=limits.gain_m_s2,
         min_angular_acceleration=-limits.turn_gain_rad_s2,
         max_angular_acceleration=limits.turn_gain_rad_s2,

@@ -36,9 +36,10 @@ SHEETS = {
     # speed, acceleration, turning, its acceleration, wheel, axle; latency; rate, reach and field of the scanner
     'profile = "turtlebot3"': ((0.205, 2.5, 2.56, 3.2, 0.205, 0.16), 0.15, (5, 3.5, 360)),
     'profile = "turtlebot4"': ((0.306, 0.9, 1.9, 3.2, 0.306, 0.233), 0.15, (7.4, 12, 360)),
-    'profile = "jackal"': ((2.0, 3.0, 2.0, 8.0, 2.0, 0.0), 0.15, (40, 30, 270)),
+    'profile = "jackal"': ((2.0, 2.0, 2.0, 4.0, 2.0, 0.0), 0.15, (40, 30, 270)),
     OWN: ((0.7, 0.5, 1.2, 2.0, 0.8, 0.5), 0.25, (4, 6, 240)),
 }
+BRAKES_M_S2 = dict(zip(SHEETS, (2.5, 0.9, 3.0, 0.5), strict=True))
 every_robot = pytest.mark.parametrize("keys", SHEETS, ids=["turtlebot3", "turtlebot4", "jackal", "own"])
 
 
@@ -80,11 +81,44 @@ def test_a_built_in_body_that_is_told_too_much_does_what_its_data_sheet_says(key
     assert np.flatnonzero(speeds)[0] * TICK_S == pytest.approx(latency_s, abs=TICK_S)
 
 
+@pytest.mark.parametrize(
+    ("keys", "acceleration_m_s2", "deceleration_m_s2"),
+    [
+        ('profile = "jackal"', 2.0, 3.0),
+        ('profile = "jackal"\ndeceleration_m_s2 = 1', 1.0, 1.0),
+        ('profile = "jackal"\ndeceleration_m_s2 = 4', 2.0, 4.0),
+        ('profile = "jackal"\nacceleration_m_s2 = 5', 5.0, 3.0),
+        ('body = "differential"\nacceleration_m_s2 = 0.5', 0.5, 3.0),
+        ('body = "differential"\ndeceleration_m_s2 = 4', 4.0, 4.0),
+    ],
+)
+def test_body_and_guard_accelerate_and_brake_as_stated(keys, acceleration_m_s2, deceleration_m_s2):
+    body = body_of(keys)
+    for direction in (1.0, -1.0):
+        places = []
+        for tick in range(300):
+            body.advance((tick + (300 if direction < 0.0 else 0)) * TICK_S)
+            body.turn_wheels(direction if tick < 150 else 0.0, 0.0, 1.0)
+            places.append(body.place)
+        changes_m_s2 = np.diff(np.hypot(*np.diff(places, axis=0).T)) / TICK_S**2
+        assert (changes_m_s2.max(), -changes_m_s2.min()) == pytest.approx((acceleration_m_s2, deceleration_m_s2))
+
+    for wheels in (body.wheel_limits, None):
+        dynamics = steered_body(mission_of(keys), wheels).dynamics
+        assert (dynamics.gain_m_s2, dynamics.brake_m_s2) == pytest.approx((acceleration_m_s2, deceleration_m_s2))
+
+
+def test_a_drivers_stated_acceleration_is_also_its_deceleration():
+    scenario = read('profile = "jackal"\ndriver = "ros2"\noptions.acceleration_m_s2 = 1')
+    _, options = drivers_of(scenario.robots, scenario.own)["robot1"]
+    assert Ros2Options("robot1", zenoh_router="tcp/127.0.0.1:7447", **options).limits.deceleration_m_s2 == 1.0
+
+
 @every_robot
 def test_the_guard_and_the_rollouts_count_on_that_body(keys):
     (speed, gain, turning, turn_gain, wheel, axle), latency_s, (*_, field_deg) = SHEETS[keys]
     body = steered_body(mission_of(keys), body_of(keys).wheel_limits)
-    assert (body.top_m_s, *body.dynamics[2:6]) == pytest.approx((speed, gain, gain, turning, turn_gain))
+    assert (body.top_m_s, *body.dynamics[2:6]) == pytest.approx((speed, gain, BRAKES_M_S2[keys], turning, turn_gain))
     assert body.usual_s == latency_s and (field_deg == 360 or body.dynamics.reverse_m_s == 0.0)
 
     aims = np.array([(heading, speed, -heading, speed, 1.2) for heading in np.linspace(0.0, 3.0, 16)])
@@ -143,7 +177,8 @@ def test_a_built_in_body_whose_peer_dies_drives_until_its_timeout(dies, kept_s):
     body.advance(0.08)
     if dies:
         body.abandon()
-    assert body.place_at(2.0)[0] == pytest.approx(0.2 * kept_s, abs=0.3 * TICK_S)
+    lost_m = 0.5 * 0.2**2 * (1 / 2.0 - 1 / 3.0)  # a Jackal brakes harder than it accelerates
+    assert body.place_at(2.0)[0] == pytest.approx(0.2 * kept_s - lost_m, abs=0.3 * TICK_S)
 
 
 @every_robot

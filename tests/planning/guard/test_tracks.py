@@ -84,8 +84,8 @@ def test_a_track_goes_round_the_bends_of_its_path_and_ends_with_it():
 
 
 def test_the_speeds_fall_from_the_wish_and_stay_within_reach():
-    forth, back = list_speeds(1.0, np.array([1.5, -0.6]), 0.35)
-    assert forth[0] == pytest.approx(1.35) and (np.diff(forth) < 0.0).all() and forth[-1] > 0.65
+    forth, back = list_speeds(1.0, np.array([1.5, -0.6]), Dynamics(2.0, 1.0, 3.5, 5.0, 2.0, 4.0, 0.1), 0.1)
+    assert forth[0] == pytest.approx(1.35) and (np.diff(forth) < 0.0).all() and 0.5 < forth[-1] < 0.65
     assert back[0] == pytest.approx(-0.35) and (np.diff(back) > 0.0).all() and back[-1] < 0.0
 
 

@@ -11,7 +11,7 @@ from planning.paths.polyline import length, walk
 from planning.steering.routes import KNOT_M, Room, measure_room, pace_route, relax_band
 from planning.steering.window import measure_clearances
 
-JACKAL = Dynamics(2.0, 0.0, 3.0, 3.0, 2.0, 8.0, 0.1)
+JACKAL = Dynamics(2.0, 0.0, 2.0, 3.0, 2.0, 4.0, 0.1)
 ROOM = Room(Box(0.254, 0.254, 0.216, 0.334), Margin(0.484, 0.1, 0.4, 2.0))
 
 

@@ -19,6 +19,7 @@ NOBODY = PersonState(0.0, 0.0, 0.0, 0.0, located_x_m=1e3, located_y_m=1e3, hidde
 DISC = Limits(
     top_m_s=1.0,
     gain_m_s2=math.inf,
+    brake_m_s2=math.inf,
     turning_rad_s=math.inf,
     unaware_s=0.0,
     ground_m=0.0,
@@ -29,7 +30,7 @@ DISC = Limits(
     creep_m_s=0.8,
     wait_s=3.0,
 )
-HEAVY = DISC._replace(top_m_s=2.0, gain_m_s2=2.0, unaware_s=0.5, ground_m=0.5)
+HEAVY = DISC._replace(top_m_s=2.0, gain_m_s2=2.0, brake_m_s2=2.0, unaware_s=0.5, ground_m=0.5)
 
 
 def drive(starts, goals, limits, duration_s, person=NOBODY, *, sees=False, floor=HALL):
@@ -48,7 +49,7 @@ def drive_one(start, goal, limits, *more, **named):
 
 
 def test_a_robot_accelerates_to_its_top_speed():
-    x, _ = drive_one((1, 2), (29, 2), DISC._replace(top_m_s=2.0, gain_m_s2=1.0), 5.0)
+    x, _ = drive_one((1, 2), (29, 2), DISC._replace(top_m_s=2.0, gain_m_s2=1.0, brake_m_s2=1.0), 5.0)
     assert x - 1.0 == pytest.approx(0.5 * 2.0**2 + 2.0 * 3.0, abs=0.11)
 
 

@@ -31,7 +31,7 @@ SMALL_AND_FAST: Final = {
     "command_timeout_s": SHORT_TIMEOUT_S,
     "options.scan": "scan",
 }
-"""The keys of the robot that is studied if no profile is given. It brakes and turns like a Jackal."""
+"""The keys of the robot that is studied if no profile is given. It has a Jackal's brakes and turning rate."""
 
 # No driver is started. The options name a zenoh router only so that cyclonedds need not be installed.
 _FIXED: Final = {"count": 1, "scanner": True, "driver": "ros2", "options.zenoh_router": "tcp/127.0.0.1:7447"}

@@ -72,5 +72,5 @@ def test_a_controller_that_cuts_corners_is_named_once():
 def test_the_manuals_smoother_lets_a_jackal_brake_as_the_guard_assumes():
     smoother = yaml.safe_load(SETTINGS.read_text(encoding="utf-8"))["velocity_smoother"]["ros__parameters"]
     jackal = PROFILES["jackal"]
-    assert smoother["max_accel"] == [jackal.deceleration_m_s2, 0.0, jackal.turning_rad_s2]
+    assert smoother["max_accel"] == [jackal.acceleration_m_s2, 0.0, jackal.turning_rad_s2]
     assert smoother["max_decel"] == [-jackal.deceleration_m_s2, 0.0, -jackal.turning_rad_s2]

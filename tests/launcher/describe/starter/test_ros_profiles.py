@@ -51,7 +51,7 @@ def test_the_users_keys_go_first_and_robots_of_one_domain_have_namespaces() -> N
     )
     options = options_of(scenario)
     assert [one.resolve(one.scan) for one in options] == ["/robot1/scan", "", "/sensors/lidar2d_0/scan"]
-    assert [(one.acceleration_m_s2, one.turning_rad_s) for one in options] == [(0.9, 1.5), (0.5, 1.5), (3.0, 1.5)]
+    assert [(one.acceleration_m_s2, one.turning_rad_s) for one in options] == [(0.9, 1.5), (0.5, 1.5), (2.0, 1.5)]
     assert [one.robots.latency_s for one in scenario.by_robot.values()] == [0.3, 0.4, 0.3]
     one_of_three = read('profile = "turtlebot4"\n[robots.robot2]\ndriver = "ros2"\n')
     assert [one.robots.scanner for one in one_of_three.by_robot.values()] == [False, True, False]
@@ -72,7 +72,7 @@ def drive_bends(profile: str, late_s: float, most_m_s: float) -> tuple[float, fl
     heading_rad = 2.0
     speed_m_s = 0.0
     turning_rad_s = 0.0
-    smoothed_rad_s2 = 8.0 if profile == "jackal" else 3.2  # Nav2's velocity smoother limits the TurtleBots
+    smoothed_rad_s2 = 4.0 if profile == "jackal" else 3.2  # Nav2's velocity smoother limits the TurtleBots
     sent: deque[Any] = deque([message("geometry_msgs/Twist")] * round(late_s / step_s))
     while abs(at - (1.5 + 2j)) > 0.05:
         if len(trail) % 5 == 0:
@@ -80,7 +80,7 @@ def drive_bends(profile: str, late_s: float, most_m_s: float) -> tuple[float, fl
             commands.tick(Pose(at.real, at.imag, heading_rad), way, most_m_s)
         sent.append(node.published[-1][2])
         told = sent.popleft()
-        gain = step_s * limits.gain_m_s2
+        gain = step_s * (limits.gain_m_s2 if told.linear.x > speed_m_s else limits.deceleration_m_s2)
         turn_gain = step_s * smoothed_rad_s2
         speed_m_s += min(max(told.linear.x - speed_m_s, -gain), gain)
         turning_rad_s += min(max(told.angular.z - turning_rad_s, -turn_gain), turn_gain)
