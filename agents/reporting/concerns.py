@@ -7,7 +7,7 @@ Each function returns the *concerns* of one kind. A concern that lasts becomes a
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping, Sequence, Set
+from collections.abc import Callable, Collection, Mapping, Sequence, Set
 from dataclasses import replace
 from typing import Final
 
@@ -297,6 +297,57 @@ def list_ordered_goals(order: DeploymentOrder | None, instructions: Sequence[Ins
     if order is not None and any(one.what == "meet" for one in instructions):
         goals |= {relay.robot: relay.position for relay in order.relays}
     return goals
+
+
+def goal_concerns(
+    states: Mapping[str, State],
+    order: DeploymentOrder | None,
+    instructions: Sequence[Instruction],
+    rooms: Sequence[Room] = (),
+) -> list[Concern]:
+    """One concern for each robot that an operator has sent somewhere, and whose path has ended elsewhere.
+
+    Args:
+        states: the latest report of each robot that is heard.
+        order: the last order of the leader; None: there has been none.
+        instructions: the operators' instructions in force.
+        rooms: the named rooms of the map.
+    """
+    planned = () if order is None else order.instructions
+    concerns = []
+    for sent in instructions:
+        state = states.get(sent.robot or "")
+        if state is None or sent.place is None or sent not in planned:
+            continue
+        has_ended = state.mode == "arrived" and state.driving is not None and state.driving.source == "operator"
+        if has_ended and space_of(rooms).distance_m(state.position, sent.place) > AT_GOAL_M:
+            goal = describe_place(sent.place, rooms)
+            where = describe_position(state.position, rooms)
+            text = f"{sent.robot} cannot reach its goal, {goal}, and has stopped {where}"
+            remedy = f"open or clear a path, send {sent.robot} elsewhere, or take the order back"
+            concerns.append(Concern("goal_unreachable", text, remedy, sent.robot))
+    return concerns
+
+
+def meeting_concerns(
+    states: Mapping[str, State],
+    order: DeploymentOrder | None,
+    is_linked: Callable[[Point], bool],
+    rooms: Sequence[Room] = (),
+) -> list[Concern]:
+    """A concern if the relays rest at their positions, but no link reaches the operator's meeting place.
+
+    ``is_linked`` says whether a member of the team has a link to a position. See also :func:`goal_concerns`.
+    """
+    if order is None or order.why is None or not order.why.meets or Instruction(what="hold") in order.instructions:
+        return []
+    place = next((planned.place for planned in order.instructions if planned.what == "meet"), None)
+    is_on_its_way = any(relay.robot in states and states[relay.robot].mode != "arrived" for relay in order.relays)
+    if place is None or is_on_its_way or is_linked(place):
+        return []
+
+    text = f"the chain cannot reach the meeting place, {describe_place(place, rooms)}"
+    return [Concern("goal_unreachable", text, "open or clear a path, choose another place, or take the order back")]
 
 
 def way_concerns(

@@ -21,6 +21,7 @@ from agents.belief.links.probes import Probes
 from agents.belief.links.team_links import TeamLinks
 from agents.belief.team.election import Allegiance
 from agents.belief.team.latest_reports import LatestReports
+from agents.belief.team.order_listing import list_orders
 from agents.belief.team.standing_orders import StandingOrders
 from agents.belief.team.surroundings import OwnBody
 from agents.belief.tracking.likely_place import LikelyPlace
@@ -37,7 +38,9 @@ from agents.reporting.believed_links import BelievedLinks, Connection
 from agents.reporting.concerns import (
     blocked_concerns,
     floor_concerns,
+    goal_concerns,
     list_ordered_goals,
+    meeting_concerns,
     robot_concerns,
     sensor_concerns,
     split_concerns,
@@ -381,6 +384,7 @@ class SituationReports:
         latest = self._orders.latest
         known = self._radio.known_routers(latest)
         put_down = () if latest is None else latest.nodes
+        listing = list_orders(self._orders.book, self._team.voters.voters)
         return ChainReport(
             epoch=epoch,
             leader=self._allegiance.name if led else None,
@@ -389,7 +393,8 @@ class SituationReports:
             since_s=whole.since_s,
             links=whole.links,
             instructions=self._orders.instructions,
-            orders=self._orders.book.describe(self._team.voters.voters),
+            orders=listing.in_force,
+            pending_orders=listing.pending,
             last_place=whole.last_place,
             last_place_s=whole.last_place_s,
             last_within_m=whole.last_within_m,
@@ -437,6 +442,9 @@ class SituationReports:
         everywhere = {**self._radio.known_routers(latest), **places}
         standing = self._standstill.look(places, list_ordered_goals(latest, instructed), now_s)
 
+        def is_linked(position: Point) -> bool:
+            return any(self._tables().nominal_links.direct(member, position) for member in everywhere.values())
+
         concerns = [
             *(
                 concern
@@ -454,6 +462,8 @@ class SituationReports:
             *self._leading.policy_concerns(now_s),
             *wall_concerns(self._tables().alarming, now_s, self._environment.rooms, self._team.naming),
             *blocked_concerns(self._states(), self._environment.rooms, self._team.naming),
+            *goal_concerns(self._states(), latest, instructed, self._environment.rooms),
+            *meeting_concerns(self._states(), latest, is_linked, self._environment.rooms),
             *floor_concerns(self._leading.left_out, self._environment.rooms),
             *robot_concerns(stood, silent, lost, stuck, self._environment.rooms, gap),
             *(() if self._routers is None else self._routers.concerns(everywhere, self._environment.rooms)),

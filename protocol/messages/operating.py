@@ -16,6 +16,12 @@ MOST_ENDED: Final = 1024
 MOST_SENT: Final = 16
 """Most entries in one ``ledger``."""
 
+MOST_LISTED: Final = 64
+"""Most orders in one list for operators."""
+
+MOST_VERTICES: Final = 64
+"""Most vertices of an order's area."""
+
 MOST_SIGNED_BYTES: Final = 8192
 """Longest payload of an ``order`` in a team with credentials, and longest signature."""
 
@@ -28,7 +34,7 @@ OrderIds: TypeAlias = Annotated[tuple[Correlation, ...], msgspec.Meta(max_length
 Voters: TypeAlias = Annotated[tuple[Name, ...], msgspec.Meta(max_length=64)]
 """Some of the base station and the robots, in the order in which ``mission.json`` lists them."""
 
-OrderArea: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=64)]
+OrderArea: TypeAlias = Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=MOST_VERTICES)]
 """The vertices of a polygon that an order closes or opens."""
 
 Checksum: TypeAlias = Annotated[str, msgspec.Meta(max_length=16)]
@@ -114,12 +120,17 @@ class OrderReply(MessageBody, frozen=True, kw_only=True, tag="order_reply"):
     held: Voters = ()
     """The robots that a ``hold`` stops, now that this order is in force. They follow no ``go`` or ``meet``
     meanwhile."""
+    taken_back: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=8)] = ()
+    """For ``go_on``: the orders that it has cancelled."""
     ignored: Annotated[tuple[Text, ...], msgspec.Meta(max_length=MOST_IGNORED)] = ()
     """The unknown fields of the order and of its envelope. They have no effect."""
 
 
 class OrderInForce(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """An operator's order that is in force. An order to close an area is listed until the team's map includes it."""
+    """An operator's order, and the peers that have not confirmed it.
+
+    An order to close an area is listed until the team's map includes it, and all peers have confirmed it.
+    """
 
     order: Instruction
     """What the operator has ordered."""
@@ -129,7 +140,13 @@ class OrderInForce(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
     unconfirmed: Voters = ()
     """The peers that have not confirmed the order."""
     area: OrderArea | None = None
-    """The polygon that a ``close`` order blocks."""
+    """The polygon that a ``close`` order blocks, or that an ``open`` order clears."""
+    taken_back: Annotated[tuple[Instruction, ...], msgspec.Meta(max_length=8)] = ()
+    """For ``go_on``: the orders that it has cancelled."""
+
+
+ListedOrders: TypeAlias = Annotated[tuple[OrderInForce, ...], msgspec.Meta(max_length=MOST_LISTED)]
+"""Some of the operator's orders."""
 
 
 class OrderProof(msgspec.Struct, frozen=True, kw_only=True):
@@ -189,3 +206,6 @@ class LedgerReport(MessageBody, frozen=True, kw_only=True, omit_defaults=True, t
     """The reachable voters that have not confirmed this digest to the sender. They reply with their own digests."""
     entries: Annotated[tuple[LedgerEntry, ...], msgspec.Meta(max_length=MOST_SENT)] = ()
     """Entries that another voter lacks."""
+    orders: ListedOrders | None = None
+    """What ``chain`` lists in ``orders`` and ``pending_orders``. Null unless the sender hears neither a leader nor the
+    base station, so that nobody near it publishes ``chain``."""

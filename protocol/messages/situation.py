@@ -12,7 +12,7 @@ import msgspec
 
 from protocol.messages.gaps import Gap
 from protocol.messages.leading import Instruction
-from protocol.messages.operating import OrderInForce
+from protocol.messages.operating import ListedOrders
 from protocol.messages.traffic import Audience, Traffic, Urgency
 from protocol.messages.wire_types import (
     Coordinate,
@@ -294,9 +294,11 @@ class ChainReport(MessageBody, frozen=True, kw_only=True, tag="chain"):
     """The state of the chain in words."""
     persons: Annotated[tuple[PersonContact, ...], msgspec.Meta(max_length=8)] = ()
     """The contact with each person, in the scenario's order. Empty unless the scenario lists its persons by name."""
-    orders: Annotated[tuple[OrderInForce, ...], msgspec.Meta(max_length=64)] = ()
+    orders: ListedOrders = ()
     """The operator's orders that are in force, each with its ids and the peers that have not confirmed it. The list
-    ends with the areas that an operator has closed lately, which ``map_corrections`` may still lack."""
+    ends with the closed areas that ``map_corrections`` may still lack, or that a peer has not confirmed."""
+    pending_orders: ListedOrders = ()
+    """The orders that act once (``go_on``, ``open`` and ``locate``), as long as a peer has not confirmed them."""
     acting: Name | None = None
     """The sender's name, if it plans for the peers around the base station because they have no elected leader."""
     gap: Gap | None = None
@@ -337,10 +339,10 @@ class Alarm(msgspec.Struct, frozen=True, kw_only=True):
     cause: Name
     """The kind of problem, for programs: ``chain_broken``, ``link_dead``, ``router_silent``, ``agent_unheard``,
     ``out_of_reach``, ``agent_in_way``, ``robot_silent``, ``robot_lost``, ``robot_stuck``, ``robot_slides``,
-    ``robot_off_floor``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``, ``too_few_robots``,
-    ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``sensor_failed``, ``at_limit``,
-    ``track_lost``, ``track_late``, ``track_from_start``, ``estimator_failed``, ``policy_failed`` or ``mayday``.
-    Later versions may add more."""
+    ``robot_off_floor``, ``goal_unreachable``, ``team_split``, ``nobody_leads``, ``few_voters``, ``wall_doubted``,
+    ``too_few_robots``, ``no_relief``, ``battery_low``, ``battery_empty``, ``barometer_faulty``, ``sensor_failed``,
+    ``at_limit``, ``track_lost``, ``track_late``, ``track_from_start``, ``estimator_failed``, ``policy_failed`` or
+    ``mayday``. Later versions may add more."""
     who: Name | None = None
     """The robot, router, person or base station that has the problem; null if the problem concerns the whole team."""
     text: Text

@@ -127,7 +127,7 @@ class Ledger:
         chosen = [one for one in self._chosen if one.order.what != "locate"]
         calling = {one.order.agent for one in chosen if one.order.what == "mayday"}
         chosen = [one for one in chosen if not (one.order.what == "leave" and one.order.agent in calling)]
-        return tuple(Standing(_instruction(entry), entry) for entry in sorted(chosen, key=_key))
+        return tuple(Standing(instruction_of(entry), entry) for entry in sorted(chosen, key=_key))
 
     @cached_property
     def locations(self) -> tuple[LedgerEntry, ...]:
@@ -218,7 +218,8 @@ def _room(subject: str) -> int:
     return KEPT_AREAS if subject == AREAS else KEPT
 
 
-def _instruction(entry: LedgerEntry) -> Instruction:
+def instruction_of(entry: LedgerEntry) -> Instruction:
+    """What an entry's order asks for. A ``free`` counts as ``leave`` once its robot is back."""
     order = entry.order
     what = "leave" if entry.done and order.what == "free" else order.what
     return Instruction(what=what, robot=order.robot, place=order.place, agent=order.agent)

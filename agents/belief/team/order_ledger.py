@@ -2,21 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from hashlib import blake2b
-from typing import Final
 
 from msgspec import structs
 
 from agents.belief.team.election import Allegiance
-from protocol.messages import Instructed, Instruction, LedgerEntry, OrderInForce
+from protocol.messages import Instructed, Instruction, LedgerEntry
 from protocol.orders.entering import with_instruction
 from protocol.orders.ledger import Ledger
 from protocol.orders.receipts import Receipts
-from protocol.orders.subjects import AREAS
-
-LISTED_AREAS: Final = 6
-"""Greatest number of closed areas in a report of the orders in force. The areas that were closed last are listed."""
 
 
 class OrderBook:
@@ -56,23 +51,6 @@ class OrderBook:
     def finish(self, entries: Iterable[LedgerEntry]) -> None:
         """Note that the team has done what some entries ask for."""
         self.add([structs.replace(entry, done=True) for entry in entries])
-
-    def describe(self, voters: Sequence[str]) -> tuple[OrderInForce, ...]:
-        """Return the orders in force for operators, each with the voters that have not confirmed it."""
-        ledger = self.ledger
-        listed = [(one.instruction, one.entry, ledger.live(one.entry.subject)) for one in ledger.standing]
-        closes = [one for one in ledger.about(AREAS) if one.order.what == "close" and not one.done]
-        closes = [one for one in closes if not ledger.enders_of(one)]
-        listed += ((Instruction(what="close"), one, [one]) for one in closes[-LISTED_AREAS:])
-        return tuple(
-            OrderInForce(
-                order=instruction,
-                ids=tuple(dict.fromkeys(one.order.correlation for one in live)),
-                unconfirmed=tuple(voter for voter in voters if not self.receipts.confirmed([entry], [voter])),
-                area=entry.order.area,
-            )
-            for instruction, entry, live in listed
-        )
 
 
 def _migrate(instructed: Instructed) -> Ledger:

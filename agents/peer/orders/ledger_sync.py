@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
+from msgspec import structs
+
 from agents.belief.team.election import Allegiance
 from agents.belief.team.order_ledger import OrderBook
+from agents.belief.team.order_listing import list_orders
 from agents.core.briefing import Briefing
 from agents.core.records import LogLine
 from agents.core.role import Effect, Event, Heard, Publish, Record
@@ -113,5 +116,12 @@ class LedgerKeeper:
         self._exchange.offer(book.unsent)
         book.unsent.clear()
         present = [voter for voter in self._others if allegiance.presence(voter) is Presence.PRESENT]
-        if (report := self._exchange.report(book.ledger, present, now_s, stored=stored, mapped=mapped)) is not None:
-            yield Publish(report)
+        if (report := self._exchange.report(book.ledger, present, now_s, stored=stored, mapped=mapped)) is None:
+            return
+
+        # Operators learn of the orders from the message `chain`, but only a leader or the base station sees to that.
+        team = self._briefing.team
+        if team.base not in (allegiance.name, *present) and allegiance.obeyed(now_s) is None:
+            listing = list_orders(book, team.voters.voters)
+            report = structs.replace(report, orders=(*listing.in_force, *listing.pending))
+        yield Publish(report)

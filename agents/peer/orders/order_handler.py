@@ -19,6 +19,7 @@ from typing import Final
 from msgspec import structs
 
 from agents.belief.team.election import Allegiance
+from agents.belief.team.order_listing import list_taken_back
 from agents.belief.team.standing_orders import StandingOrders
 from agents.core.briefing import Briefing
 from agents.core.records import OrderReceived
@@ -271,6 +272,7 @@ class OrderClerk:
             confirmed=confirmed,
             unconfirmed=unconfirmed,
             held=held,
+            taken_back=list_taken_back(self._book.ledger, entries[0]),
             ignored=request.ignored,
         )
 

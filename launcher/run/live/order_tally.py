@@ -55,6 +55,7 @@ class OrderTally:
             confirmed=_in_order(confirmed),
             unconfirmed=_in_order(unconfirmed),
             held=reply.held if reply.accepted else before.held,
+            taken_back=reply.taken_back if reply.accepted else before.taken_back,
         )
         if accepted:
             self._accepted_s = min(self._accepted_s, now_s)
@@ -108,8 +109,11 @@ def describe_effect(order: Instruction, reply: OrderReply, effect: str) -> str:
         return f"{order.robot} stands until the team's hold has ended"
     if held and order.what == "meet":
         return f"{effect}, but a hold still stops {held}"
-    if held and order.what == "go_on" and order.robot is None and order.agent is None:
-        return f"a hold still stops {held}"
+    if order.what == "go_on" and order.robot is None and order.agent is None:
+        still = f"a hold still stops {held}"
+        if any(cancelled.what == "meet" for cancelled in reply.taken_back):
+            return f"the meeting is cancelled, but {still}" if held else f"the meeting is cancelled, and {effect}"
+        return still if held else effect
     return effect
 
 

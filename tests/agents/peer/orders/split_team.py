@@ -16,7 +16,16 @@ from protocol.buses.bus import Received
 from protocol.buses.simulated_links import LinkFaults
 from protocol.credentials.identity import Identity
 from protocol.keys import Address
-from protocol.messages import ChainReport, Envelope, LedgerReport, OperatorOrder, OrderReply, decode, encode
+from protocol.messages import (
+    AlarmReport,
+    ChainReport,
+    Envelope,
+    LedgerReport,
+    OperatorOrder,
+    OrderReply,
+    decode,
+    encode,
+)
 from tests.missions import make_mission
 
 CORNER = Environment([(0, 0), (12, 0), (12, 3), (3, 3), (3, 12), (0, 12)], name="corner")
@@ -48,8 +57,10 @@ class SplitTeam:
         self.replies = []
         self.reports = []
         self.chain = None
+        self.alarms = ()
         self._sequence = 0
-        self._bus = self.team.network.attach("ada", self._hear, operator=True, kinds={"order_reply", "chain", "ledger"})
+        kinds = {"order_reply", "chain", "ledger", "alarm"}
+        self._bus = self.team.network.attach("ada", self._hear, operator=True, kinds=kinds)
         self._identity = None if keys is None else Identity(keys, "ada", (), lambda: self.unix_s)
 
     @property
@@ -67,6 +78,7 @@ class SplitTeam:
             self.replies += [body] * isinstance(body, OrderReply)
             self.reports += [body] * isinstance(body, LedgerReport)
             self.chain = body if isinstance(body, ChainReport) else self.chain
+            self.alarms = body.alarms if isinstance(body, AlarmReport) else self.alarms
 
     def run(self, for_s):
         self.time.run_until(self.time.now_s + for_s)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from msgspec import structs
 
+from agents.belief.team.order_listing import list_orders
 from agents.core.role import Called
 from protocol.messages import OperatorOrder
 from tests.agents.peer.orders.settings import BEGAN_S, CORRIDOR
@@ -23,7 +24,7 @@ def repeat(team, order, sent_at_s):
 
 
 def standing(team):
-    return [one.order.what for one in team.orders("base").book.describe(())]
+    return [one.order.what for one in list_orders(team.orders("base").book, ()).in_force]
 
 
 @pytest.mark.parametrize(
