@@ -18,7 +18,6 @@ from msgspec import structs
 from protocol.carrying import channels
 from protocol.carrying.channels import BUILT_IN, LONGEST_BYTES, ChannelKind, Lane
 from protocol.carrying.latest import LatestInflow, LatestOutflow
-from protocol.carrying.mayday_time import date_mayday
 from protocol.carrying.notices import Capacity, PastText, Receipt, digest_of
 from protocol.carrying.pacing import Pacer
 from protocol.carrying.packets import (
@@ -39,6 +38,7 @@ from protocol.carrying.packets import (
 )
 from protocol.carrying.routes import KnownLinks, next_hop
 from protocol.carrying.streams import HEAD_BYTES, Inflow, Outflow
+from protocol.carrying.text_time import date_text
 from protocol.keys import AGENT, is_name
 
 LOOK_S: Final = 0.05
@@ -209,7 +209,8 @@ class Carrier:
         if reason := self._object_to(sender, channel, agent, len(payload)):
             return [_receipt(Datum(sender[:32], channel[:32], payload), agent[:32], "refused", reason)]
 
-        taken_s = date_mayday(encoding, self._last_mayday_s(), now_s) if channel == channels.MAYDAY else now_s
+        is_dated = channel in (channels.TEXT, channels.MAYDAY)
+        taken_s = date_text(encoding, self._last_sent_s(channel), now_s) if is_dated else now_s
         datum = Datum(sender, channel, payload, encoding[:200], taken_s)
         kind = self._kinds[channel]
         ends = [self._ends[agent]] if agent else list(self._ends.values())
@@ -439,8 +440,8 @@ class Carrier:
         if (neighbour := next_hop(self._links(), packet.to, packet.passed)) is not None:
             yield Handover(neighbour, encode_packet(packet), _lane(packet))
 
-    def _last_mayday_s(self) -> float:
-        sent = (text for text in self._texts.past if text.channel == channels.MAYDAY and text.state != "received")
+    def _last_sent_s(self, channel: str) -> float:
+        sent = (text for text in self._texts.past if text.channel == channel and text.state != "received")
         return max((text.at_s for text in sent), default=-math.inf)
 
     def _remember(

@@ -14,6 +14,7 @@
 ``links``          the injected faults of the links (:mod:`protocol.buses.link_faults`)
 ``control``        socket for ``sightline fault``, while the run lasts
 ``console``        address of the console, if one was asked for (:mod:`launcher.watch.console`)
+``over``           an empty file, written before the peers are stopped
 ``run.rrd``        the recordings in one file
 ``metrics.json``   the shares and counts
 ``report.html``    one page with the figures and pictures of the run
@@ -48,6 +49,7 @@ if TYPE_CHECKING:
 
 RUNS = Path("runs")
 LATEST = "latest"
+OVER = "over"
 RECORDINGS = "recordings"
 """The subfolder that holds one recording for each process."""
 _LIBRARIES = ("eclipse-zenoh", "rerun-sdk", "numpy", "scipy", "numba", "shapely", "networkx", "msgspec")
@@ -88,6 +90,16 @@ class RunFolder:
     def device(self) -> Path:
         """The folder with the addresses of the persons' pages. Anybody who reads it can speak as one of the persons."""
         return self.path.resolve().parent / ".device"
+
+    @property
+    def is_over(self) -> bool:
+        """Whether the mission has ended. Its peers may still be stopping."""
+        return (self.path / OVER).exists()
+
+    def mark_over(self) -> None:
+        """Tell the pages' servers that the mission has ended, so that they take no stopping peer for a failure."""
+        with contextlib.suppress(OSError):  # on a full disk, the pages learn it when their servers end
+            (self.path / OVER).touch()
 
     def owns(self, recording: Path) -> bool:
         """Whether this is the folder of a run, and ``recording`` is its merged recording."""

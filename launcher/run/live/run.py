@@ -374,6 +374,7 @@ async def _accompany(
                 with contextlib.suppress(TimeoutError):
                     await asyncio.wait_for(stop.wait(), LOOK_S)
     finally:
+        outcome.folder.mark_over()
         outcome.interrupted = stop.is_set()
         chaos.close()
         try:

@@ -6,11 +6,22 @@ from collections import deque
 from collections.abc import Collection, Iterable
 from typing import Final, TypeAlias
 
+from msgspec import structs
+
 from launcher.watch.console.frames import MessagesFrame
 from launcher.watch.console.worded_estimates import worded
 from protocol.buses.bus import BusEvent, PeerAppeared, PeerVanished, Received
 from protocol.keys import parse
-from protocol.messages import STANDS_FOR_S, Envelope, MalformedMessage, MapCorrections, MapReport, decode, subject_of
+from protocol.messages import (
+    STANDS_FOR_S,
+    Envelope,
+    LedgerReport,
+    MalformedMessage,
+    MapCorrections,
+    MapReport,
+    decode,
+    subject_of,
+)
 
 REPLIES: Final = frozenset({"order_reply", "goal_reply"})
 """The kinds of message of which every message is kept. For any other kind, a sender's latest message replaces its
@@ -32,6 +43,7 @@ KINDS: Final = REPLIES | {
     "relief",
     "coverage",
     "links",
+    "ledger",
 }
 """Kinds of messages that pages draw from."""
 
@@ -98,6 +110,10 @@ class Feed:
         if isinstance(envelope.body, MapCorrections):
             self.corrections = max(self.corrections, envelope.body, key=lambda body: body.revision)
             return None
+        if isinstance(report := envelope.body, LedgerReport):  # pages need only a robot's own list of the orders
+            if report.orders is None:
+                return None
+            envelope = structs.replace(envelope, body=LedgerReport(digest=report.digest, orders=report.orders))
 
         before = self.latest.get(_slot(envelope))
         if before is not None and _order(envelope) <= _order(before):

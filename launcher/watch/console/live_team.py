@@ -44,6 +44,7 @@ from launcher.watch.console.frames import (
     WantedFault,
     describe_mission,
 )
+from launcher.watch.console.mission_end import MissionEnd
 from launcher.watch.console.requests import Requests
 from launcher.watch.console.revisions import RevisionLog
 from launcher.watch.console.saved_map import read_saved_map
@@ -88,6 +89,7 @@ class LiveTeam:
             if this is not the launcher's machine.
         map_file: the team's map. It need not be on this machine.
         clock: the run's clock, which may follow a simulator; None if the run's folder is not on this machine.
+        is_over: returns whether the launcher has ended the mission. It also ends at its duration.
     """
 
     def __init__(
@@ -98,6 +100,7 @@ class LiveTeam:
         cause: Callable[[FaultOrder], str] | None,
         map_file: Path,
         clock: MissionClock | None = None,
+        is_over: Callable[[], bool] = lambda: False,
     ) -> None:
         saved = read_saved_map(map_file)
         self.has_keys = identity is not None
@@ -106,6 +109,7 @@ class LiveTeam:
         self._now_s = now_s
         self._cause = cause
         self._plans = saved.plans
+        self._end = MissionEnd(mission, now_s, is_over, "The run has ended.")
 
         self._feed = Feed([entry.name for entry in mission.roster])
         self._past = Past()
@@ -161,7 +165,8 @@ class LiveTeam:
             *([SimulatorFrame(stands=True)] if self._told_stands else []),
             PastFrame(frames=tuple(self._past.frames)),
             PeersFrame(up=tuple(sorted(self._told_up))),
-            MessagesFrame(time_s=self._now_s(), messages=tuple(self._feed.latest.values()), is_recap=True),
+            MessagesFrame(time_s=self._end.shown_s, messages=tuple(self._feed.latest.values()), is_recap=True),
+            *self._end.greeting(),
         ]
 
     def _steady_s(self) -> float:
@@ -170,7 +175,11 @@ class LiveTeam:
 
     def look(self) -> list[ConsoleFrame]:
         """Return the frames that are new since the last call."""
-        for event in self._inbox.wait(0.0):
+        events = self._inbox.wait(0.0)
+        if (last := self._end.look()) is not None:
+            return last
+
+        for event in events:
             if event is not None:
                 envelope = self._feed.hear(event)
                 self._up.note(event, envelope, self._now_s())
@@ -215,7 +224,9 @@ class LiveTeam:
 
     def ask(self, ask: Ask, reply: Reply) -> None:
         """Send a page's request to the team."""
-        if ask.order is not None:
+        if self._end.has_come:
+            reply(AnswerFrame(id=ask.id, accepted=False, text="the mission is over"))
+        elif ask.order is not None:
             self._requests.order(
                 ask.id, ask.order, reply, self._steady_s(), ask.area, only_seen=ask.only_seen, ends=ask.ends
             )
@@ -263,7 +274,9 @@ def join_run(folder: RunFolder, operator: Operator, *, leads: bool) -> LiveTeam:
     clock = MissionClock(folder.path, mission.epoch_unix_s, mission.real_time_factor)
     cause = partial(give_order, folder, mission) if leads else None
     identity = operator.identity(mission, clock.unix_s)
-    return LiveTeam(mission, clock.now_s, identity, cause, folder.path / mission.map_path, clock)
+    return LiveTeam(
+        mission, clock.now_s, identity, cause, folder.path / mission.map_path, clock, lambda: folder.is_over
+    )
 
 
 def join_from_elsewhere(file: Path, operator: Operator) -> LiveTeam:

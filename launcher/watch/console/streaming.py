@@ -47,7 +47,7 @@ def stream(folder: RunFolder, port: int, is_enough: Callable[[], bool]) -> None:
     inbox = Inbox[None]()
     name = LAUNCHER if mission.keys else "live_viewer"
     identity = identity_of(mission, LAUNCHER, clock.unix_s)
-    bus = watch_team(mission, name, inbox.put, KINDS - {"map", "advice", "links"}, identity)
+    bus = watch_team(mission, name, inbox.put, KINDS - {"map", "advice", "links", "ledger"}, identity)
 
     drawn = feed.corrections
     try:

@@ -13,8 +13,8 @@ from launcher.watch.console.frames import Acknowledge, CapacityFrame, ConsoleFra
 from protocol.buses.data_client import ANSWER_WITHIN_S, DataClient, Tidings
 from protocol.carrying.channels import MAYDAY, VOICE
 from protocol.carrying.mayday_answers import acknowledgement_of, ending_of, is_answer
-from protocol.carrying.mayday_time import encoding_of
 from protocol.carrying.notices import Capacity, Receipt
+from protocol.carrying.text_time import encoding_of
 
 if TYPE_CHECKING:
     from protocol.credentials.identity import Identity
@@ -26,6 +26,9 @@ the peer, or the peer does not answer. Each arrival and each receipt causes a qu
 
 STANDS_S: Final = 3.0
 """Greatest age of a capacity, or of a refusal of voice, that pages still get. The peer repeats both once a second."""
+
+WAITED_S: Final = 1.0
+"""A text that has waited for the peer for longer than this states when it was written. A mayday always does."""
 
 PAUSE_S: Final = 0.3
 """A speaker who is silent for this long loses the turn, so that others can speak."""
@@ -163,8 +166,9 @@ class Talk:
                 due = [] if past is None else self._conversation.learn(past, self._now_s())
                 hurries = past is None or self._conversation.is_sending
             for line in due:
-                is_call = line.channel == MAYDAY and not is_answer(line.text)
-                encoding = encoding_of(line.at_s) if is_call else None
+                has_waited = self._now_s() > line.at_s + WAITED_S
+                is_dated = not is_answer(line.text) if line.channel == MAYDAY else has_waited
+                encoding = encoding_of(line.at_s) if is_dated else None
                 self._client.put(line.channel, line.text.encode(), *line.agents, encoding=encoding)
             self._changed.wait(HURRY_S if hurries else ASK_S)
             self._changed.clear()

@@ -13,6 +13,7 @@ from agents.mission import Mission
 from agents.peer.peer_sensors import counts_by_phone
 from launcher.watch.console.feed import Feed
 from launcher.watch.console.frames import AnswerFrame, Ask, BuildingFrame, ConsoleFrame, MessagesFrame, OwnerFrame, Play
+from launcher.watch.console.mission_end import MissionEnd
 from launcher.watch.console.source import Reply
 from launcher.watch.console.talk import Talk
 from launcher.watch.device.own_signal import SIGNAL_KINDS, OwnSignal
@@ -36,6 +37,7 @@ class AdviceSource:
         now_s: returns the mission time.
         identity: opens the link in a team that has credentials.
         building: the mission's building; None on a single floor.
+        is_over: returns whether the launcher has ended the mission. It also ends at its duration.
     """
 
     def __init__(
@@ -45,8 +47,10 @@ class AdviceSource:
         now_s: Callable[[], float],
         identity: Identity | None,
         building: MapBuilding | None = None,
+        is_over: Callable[[], bool] = lambda: False,
     ) -> None:
         self._building = building
+        self._end = MissionEnd(mission, now_s, is_over, "The mission is over.")
         self._owner = OwnerFrame(mission=f"{mission.recording_id}/{name}", counts_steps=counts_by_phone(mission, name))
         person = mission.entry(name)
         self._person = person.name
@@ -77,7 +81,7 @@ class AdviceSource:
     def greeting(self) -> list[ConsoleFrame]:
         """Return the first frames: the page's owner, the building if there is one, the signal, and the advice."""
         building = [] if self._building is None else [BuildingFrame(building=self._building)]
-        return [self._owner, *building, self._told_signal, *self._in_force()]
+        return [self._owner, *building, self._told_signal, *(self._end.greeting() or self._in_force())]
 
     def _in_force(self) -> list[ConsoleFrame]:
         """Return a frame with the advice in force and its remaining validity. Without advice it has no messages."""
@@ -95,7 +99,11 @@ class AdviceSource:
 
         Also return the advice after each message of the peer, and once a second.
         """
-        for event in self._inbox.wait(0.0):
+        events = self._inbox.wait(0.0)
+        if (last := self._end.look()) is not None:
+            return last or self._end.greeting()  # the page hangs up on a silent server
+
+        for event in events:
             if event is not None:
                 self._feed.hear(event)
                 if (report := self._reports.hear(event)) is not None:

@@ -91,7 +91,8 @@ def serve_phone(
     protection = PhoneDoor(folder, mission.team, person, door.host).protection(door)
     floor = read_saved_building(folder.path / mission.map_path)
     building = None if floor is None or floor.building is None else describe_building(floor.building)
-    source = AdviceSource(mission, person, clock.now_s, identity_of(mission, person, clock.unix_s), building)
+    identity = identity_of(mission, person, clock.unix_s)
+    source = AdviceSource(mission, person, clock.now_s, identity, building, lambda: folder.is_over)
     serve_until_told(
         source,
         door,

@@ -42,11 +42,12 @@ def test_texts_arrive_once_and_in_order_whatever_links_and_processes_do(seed):
         assert {text.state for text in row.carriers[name].past_texts} == {"delivered", "received"}
 
 
-def test_a_mayday_keeps_the_time_of_its_call_unless_that_is_impossible():
+@pytest.mark.parametrize("channel", ["mayday", "text"])
+def test_a_text_keeps_the_time_of_its_writing_unless_that_is_impossible(channel):
     row = Row(1)
     for stated in ("4.2", "3.0", "99.0", "nan"):
         row.run(10.0)
-        row.put("agent", "mayday", b"help", encoding=f"text/plain;at_s={stated}")
+        row.put("agent", channel, b"help", encoding=f"text/plain;at_s={stated}")
     row.run(1.0)
     for end, state in (("agent", "delivered"), ("base", "received")):
         texts = row.carriers[end].past_texts

@@ -94,6 +94,7 @@ function isMended({ cause, who }, { peers, chain }) {
   const robot = peers.get(who ?? "");
   if (cause === "at_limit") return false; // the alarm also ends if the person has walked on
   if (cause === "track_from_start") return false; // this alarm also ends after some time
+  if (cause === "goal_unreachable") return false; // a hold or a new order ends this alarm too
   if (cause === "team_split") return Boolean(chain?.holds);
   return cause === "nobody_leads" ? Boolean(chain?.leader) : !isGone(robot) && !robot?.lost;
 }

@@ -1,6 +1,7 @@
 /** The requests that an operator can make, depending on what the operator points at. */
 
 import { noun, theAgent } from "./naming.js";
+import { findTeamOrder } from "./standing_orders.js";
 import { called } from "./words.js";
 
 /** @import {Askable, Instruction, Mission, Moment, OrderInForce, Peer, Point, Wish} from "./types.js" */
@@ -37,8 +38,15 @@ const AREA_ORDERS = /** @type {const} */ ([
 /** @type {Choice} */
 export const HOLD_ALL = { key: "h", label: "Hold all", wish: { order: { what: "hold", robot: null, place: null } } };
 
-/** @type {Choice} */
-export const GO_ON = { key: "o", label: "Go on", wish: { order: { what: "go_on", robot: null, place: null } } };
+/**
+ * Ends the team's hold. Without a hold, it ends the team's meeting.
+ * @param {Moment | null} moment
+ * @returns {Choice}
+ */
+export function goingOn(moment) {
+  const ends = (findTeamOrder(moment, "hold") ?? findTeamOrder(moment, "meet"))?.ids ?? [];
+  return { key: "o", label: "Go on", wish: { order: { what: "go_on", robot: null, place: null }, ends } };
+}
 
 /**
  * @param {Point} place
@@ -112,8 +120,9 @@ export function choicesToLocate({ persons, isCrew }, selected, place, there) {
 }
 
 /** @param {Instruction} order that is in force @returns {Choice} */
-export function takingBack({ robot, agent = null }) {
-  const label = agent ? `Follow ${agent} as usual` : `Go on: ${robot ?? "all robots"}`;
+export function takingBack({ what, robot, agent = null }) {
+  const goOn = agent ? `Follow ${agent} as usual` : `Go on: ${robot ?? "all robots"}`;
+  const label = what === "meet" ? "Cancel the meeting" : goOn;
   return { key: "o", label, wish: { order: { what: "go_on", robot, place: null, agent } } };
 }
 
@@ -233,7 +242,7 @@ export function choicesFor(peer, standing, may) {
       const label = told === "leave" || told === "free" ? `Take ${name} back into the team` : `Let ${name} go on`;
       choices.push({ key: "o", label, wish: give("go_on") });
     }
-    if (told !== "hold") choices.push({ key: "h", label: `Hold ${name}`, wish: give("hold") });
+    if (told !== "hold") choices.push({ key: "w", label: `Hold ${name}`, wish: give("hold") });
     if (told !== "leave" && told !== "free") {
       choices.push({ key: "l", label: `Take ${name} out of the team`, wish: give("leave") });
     }

@@ -9,7 +9,7 @@ import {
   choicesForPerson,
   choicesToLocate,
   ending,
-  GO_ON,
+  goingOn,
   HOLD_ALL,
   locating,
   restarting,
@@ -36,7 +36,7 @@ import { Revisions } from "./revisions.js";
 import { showRoute } from "./route.js";
 import { showSignals } from "./signal_curves.js";
 import { Stack } from "./stack.js";
-import { isTeamHeld, OrderedAreas, showOrders } from "./standing_orders.js";
+import { describeHold, findTeamOrder, instructionsOf, OrderedAreas, showOrders } from "./standing_orders.js";
 import { StoreyChoice } from "./storey_choice.js";
 import { Strip } from "./strip.js";
 import { Talk } from "./talk/talk.js";
@@ -131,7 +131,7 @@ export class OperatorConsole {
     part("confirmation").addEventListener("close", () => this.unmark());
     part("now").onclick = () => this.backToNow();
     part("hold").onclick = () => this.choose(HOLD_ALL);
-    part("go-on").onclick = () => this.choose(GO_ON);
+    part("go-on").onclick = () => this.choose(goingOn(this.latest));
     const to = /** @type {HTMLSelectElement} */ (part("to"));
     to.onchange = () => this.talk.address(to.value || null);
     listen(this);
@@ -170,7 +170,7 @@ export class OperatorConsole {
       setPlaying(frame);
     }
     if (frame.kind === "simulator") [this.simulatorStands, this.heard_ms] = [frame.stands, performance.now()];
-    if (frame.kind === "ended") this.ended = frame.text;
+    if (frame.kind === "ended") this.setEnded(frame.text);
     if (!this.team) return;
     if (frame.kind === "contact") this.team.contacts.changes.push(frame);
     if (frame.kind === "fault") this.team.faults.push(frame);
@@ -189,9 +189,15 @@ export class OperatorConsole {
       this.latest = this.team.moment();
       this.history.add(this.latest);
       this.heard_ms = performance.now();
-      this.ended = "";
+      this.setEnded("");
       if (!this.past) this.show(this.latest, false);
     }
+  }
+
+  /** @param {string} why the mission is over; empty: it goes on */
+  setEnded(why) {
+    this.ended = why;
+    this.talk.isOver = Boolean(why) && this.source === "live";
   }
 
   /** @param {FloorMap} map */
@@ -254,7 +260,7 @@ export class OperatorConsole {
         points: this.history.trail(place, time_s - (own ? PERSON_TRAIL_S : ROBOT_TRAIL_S), time_s, hasStoreys),
       };
     });
-    this.chart.setAreas(this.ordered.add(this.revisions.at(time_s), moment.chain));
+    this.chart.setAreas(this.ordered.add(this.revisions.at(time_s), moment));
     this.showReach();
     this.chart.show(moment, trails, still);
     this.followStorey();
@@ -306,7 +312,9 @@ export class OperatorConsole {
     document.body.dataset.standing = standing;
     part("title").textContent = title;
     part("detail").textContent = detail;
-    part("on-hold").hidden = Boolean(past) || !this.isHeard || !isTeamHeld(latest?.chain ?? null);
+    const hold = past || !this.isHeard ? "" : describeHold(latest);
+    part("on-hold").hidden = !hold;
+    setText(part("on-hold"), hold);
     part("remedy").textContent = remedy;
     const known = past || this.isHeard ? shown : null;
     document.body.classList.toggle("outdated", !known);
@@ -329,8 +337,8 @@ export class OperatorConsole {
     this.hint(this.hintText());
     setText(part("basis"), describeBasis(source, this.mission, shown, this.chart.showsTruth));
     if (!latest || !shown || !this.team) return;
-    const isFree = latest.chain?.instructions.every((order) => order.robot || order.agent); // unknown without a report
-    /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree ?? false;
+    const isFree = !findTeamOrder(latest, "hold") && !findTeamOrder(latest, "meet");
+    /** @type {HTMLButtonElement} */ (part("go-on")).disabled = isFree && Boolean(latest.chain); // else it is unknown
     const [{ rooms }, calling] = [this.chart, past ? [] : this.mayday.persons];
     showFacts(part("facts"), shown, this.ledFor(shown), calling);
     showSignals(part("signals"), shown, this.history);
@@ -338,7 +346,8 @@ export class OperatorConsole {
     this.offerRestart();
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
-    showOrders(part("standing"), shown, rooms, (standing) => this.choose(ending(standing)));
+    const mayOrder = this.may.includes("order") && !this.ended;
+    showOrders(part("standing"), shown, rooms, mayOrder ? (listed) => this.choose(ending(listed)) : null);
     const pick = (/** @type {Peer} */ peer, /** @type {HTMLElement} */ button) => {
       const box = button.getBoundingClientRect();
       this.tap(null, peer, [box.left, box.bottom - 10]);
@@ -438,20 +447,26 @@ export class OperatorConsole {
    * @param {Point | null} place
    * @param {Peer | null} peer
    * @param {Point} at pixels of the window
+   * @param {boolean} isTyped whether a plain key has pointed. It may be meant for a message, so it only opens a menu.
    */
-  tap(place, peer, at) {
+  tap(place, peer, at, isTyped = false) {
     if (this.chart.marking && place) return this.markCorner(place);
-    if (this.locates && place && this.latest) {
-      return this.choose(locating(this.locates, this.latest.isCrew, place, this.chart.rooms.describe(place)));
-    }
-    const sent = this.latest?.peers.get(this.sends ?? "");
-    if (sent && place) return this.choose(sending(sent, place, this.chart.rooms.describe(place)));
+    const begun = place && this.completeOrder(place);
+    if (begun) return isTyped ? this.menu.open(this.chart.rooms.at(place) || "Here", [begun], at) : this.choose(begun);
     if (peer) this.select(peer.name);
     if (this.past || !this.shown) return;
     const choices = this.choices(this.shown, place, peer);
     if (!choices.length) return;
     if (!peer) this.setTarget(place);
     this.menu.open(peer ? peer.name : (place && this.chart.rooms.at(place)) || "Here", choices, at);
+  }
+
+  /** The order that has waited for a position, if there is one. @param {Point} place */
+  completeOrder(place) {
+    const there = this.chart.rooms.describe(place);
+    if (this.locates && this.latest) return locating(this.locates, this.latest.isCrew, place, there);
+    const sent = this.latest?.peers.get(this.sends ?? "");
+    return sent ? sending(sent, place, there) : null;
   }
 
   /**
@@ -461,8 +476,9 @@ export class OperatorConsole {
    * @param {Peer | null} peer
    */
   choices(moment, place, peer) {
-    const { chain, peers, persons, isCrew } = moment;
-    const [standing, crew] = [chain?.instructions ?? [], this.mission?.crew ?? {}];
+    const { peers, persons, isCrew } = moment;
+    const standing = instructionsOf(moment);
+    const crew = this.mission?.crew ?? {};
     if (peer?.role === "tracked_agent") {
       if (!isCrew) return []; // orders for a person only concern their role in a crew
       return choicesForPerson(peer, crew[peer.name], standing, this.may, Boolean(this.talk.chain));

@@ -3,6 +3,7 @@
 import { linkKey } from "./link_reports.js";
 import { fill, keep } from "./lists.js";
 import { describeReading } from "./signal_curves.js";
+import { instructionsOf } from "./standing_orders.js";
 import { whereIs } from "./whereabouts.js";
 import { headlineOf, isWithheld, lasting, reasonOfAdvice, shortened } from "./words.js";
 
@@ -32,8 +33,8 @@ export function standingOf({ contact, outside }) {
  * @param {Moment} moment
  * @param {string} name
  */
-export function priorityOf({ chain }, name) {
-  const orders = chain?.instructions.filter(({ agent }) => agent === name).map(({ what }) => what) ?? [];
+export function priorityOf(moment, name) {
+  const orders = instructionsOf(moment).flatMap(({ what, agent }) => (agent === name ? [what] : []));
   return orders.includes("mayday") ? "mayday" : orders.includes("prefer") ? "preferred" : "";
 }
 

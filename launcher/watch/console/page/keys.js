@@ -29,7 +29,7 @@ export function listen(page) {
   const dialog = /** @type {HTMLDialogElement} */ (document.getElementById("keys"));
   /** @type {Key[]} */
   const keys = [
-    { keys: ["Alt+h"], shown: "Alt H", does: "hold all robots", run: () => button("hold").click() },
+    { keys: ["Alt+h"], shown: "Alt H", does: "hold all robots", run: () => holdAll(page) },
     { keys: ["Alt+o"], shown: "Alt O", does: "let the team go on", run: () => button("go-on").click() },
     { keys: ["a"], shown: "A", does: "mark an area to close or open", run: () => page.setMarking(!chart.marking) },
     { keys: ["n"], shown: "N", does: "select the next team member", run: () => chooseNext(page) },
@@ -101,6 +101,17 @@ export function listen(page) {
         .find((entry) => entry.keys.includes(key))
         ?.run(key);
   }
+  // This key is taken before any menu, dialog or field sees it.
+  window.addEventListener(
+    "keydown",
+    (event) => {
+      if (!isHoldKey(event)) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (!event.repeat) holdAll(page);
+    },
+    { capture: true },
+  );
   window.addEventListener("keydown", (event) => {
     const covered = document.querySelector("dialog[open]") || page.menu.isOpen;
     if (event.ctrlKey || event.metaKey || covered) return;
@@ -120,6 +131,22 @@ export function listen(page) {
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => recolour(page));
   document.documentElement.dataset.theme = localStorage.getItem(THEME) ?? "";
   recolour(page);
+}
+
+/**
+ * Whether a key is Alt+H. On a Mac, and with other alphabets, that key gives no Latin letter.
+ * @param {KeyboardEvent} event
+ */
+function isHoldKey({ key, code, altKey, ctrlKey, metaKey }) {
+  const isH = /^[a-z]$/i.test(key) ? key.toLowerCase() === "h" : code === "KeyH";
+  return isH && altKey && !ctrlKey && !metaKey;
+}
+
+/** Hold all robots, and close whatever would cover the team's answer. @param {OperatorConsole} page */
+function holdAll(page) {
+  page.menu.close();
+  for (const dialog of document.querySelectorAll("dialog")) dialog.close();
+  button("hold").click();
 }
 
 /** @param {OperatorConsole} page */
@@ -188,7 +215,7 @@ function offer(page) {
   const robot = chart.target ? null : (shown?.peers.get(chart.selected ?? "") ?? null);
   const place =
     shown && robot ? (placeOf(shown, robot.name) ?? chart.shown.center) : (chart.target ?? chart.shown.center);
-  if (place) page.tap(robot ? null : place, robot, chart.toWindow(place));
+  if (place) page.tap(robot ? null : place, robot, chart.toWindow(place), true);
 }
 
 /** @param {OperatorConsole} page @param {number} steps */

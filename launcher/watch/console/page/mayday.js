@@ -132,10 +132,10 @@ export class MaydayBanner {
     const question = { title: `Is ${caller} safe?`, detail, yes: "End the mayday" };
     askFirst(/** @type {HTMLDialogElement} */ (part("confirmation")), question, () => {
       this.#answer(calls, true);
-      const precedence = this.#page.latest?.chain?.instructions.find(
-        ({ what, agent }) => what === "mayday" && agent === caller,
+      const precedence = this.#page.latest?.orders.find(
+        ({ order }) => order.what === "mayday" && order.agent === caller,
       );
-      if (precedence) this.#page.choose(takingBack(precedence));
+      if (precedence) this.#page.choose(takingBack(precedence.order));
     });
   }
 

@@ -38,6 +38,10 @@ export class Menu {
     this.frame.focus({ preventScroll: true });
   }
 
+  close() {
+    if (this.isOpen) this.frame.hidePopover();
+  }
+
   /** @param {Choice} choice */
   #button(choice) {
     const button = document.createElement("button");
@@ -52,7 +56,7 @@ export class Menu {
 
   /** @param {Choice} choice */
   #choose(choice) {
-    this.frame.hidePopover();
+    this.close();
     this.chosen(choice);
   }
 

@@ -49,8 +49,8 @@ export class Notes {
   show(moment) {
     for (const [entry, { accepted, text, doubt, who = "", order }] of this.#answers) {
       const listed = order && moment ? listedAs(order, moment) : null;
-      if (doubt === "partly" && listed?.isAwaited) this.#awaited.add(entry);
-      else if (listed && this.#awaited.has(entry)) this.#remove(entry); // the missing robots have confirmed since
+      if (doubt === "partly" && listed?.awaited.length) this.#awaited.add(entry);
+      else if (this.#awaited.has(entry)) this.#remove(entry); // the missing robots have confirmed, or the order has ended
 
       const word = doubt ? DOUBTS[doubt] : accepted ? "Confirmed" : "Refused";
       const detail = /** @type {HTMLElement} */ (entry.lastElementChild);

@@ -8,6 +8,7 @@ import { fill, keep } from "./lists.js";
 import { isThere } from "./map/scene.js";
 import { hasPersons, theAgent } from "./naming.js";
 import { countRouters, describeNearness, describeRouter, statusOf } from "./routers.js";
+import { describeShortfall, instructionsOf } from "./standing_orders.js";
 import { whereIs } from "./whereabouts.js";
 import {
   called,
@@ -149,8 +150,8 @@ export function showPeers(list, moment, rooms, holdUps, selected, choose) {
   // A crew has a list of its own.
   const team = [...peers.values()].filter((peer) => peer.role !== "tracked_agent" || !moment.isCrew);
   team.sort((one, other) => rank(one) - rank(other));
-  const gone = chain?.instructions.filter((order) => order.what === "leave" || order.what === "free");
-  const out = new Set(gone?.map((order) => order.robot));
+  const gone = instructionsOf(moment).filter((order) => order.what === "leave" || order.what === "free");
+  const out = new Set(gone.map((order) => order.robot));
   keep(
     list,
     team,
@@ -165,7 +166,10 @@ export function showPeers(list, moment, rooms, holdUps, selected, choose) {
       const [{ name, up }, fixed] = [peer, peer.role === "base_station"];
       const mode = fixed
         ? "base station"
-        : dutyOf(peer) || escortOf(peer) || (peer.mode ? MODES[peer.mode] : "starting");
+        : dutyOf(peer) ||
+          describeShortfall(peer, moment) ||
+          escortOf(peer) ||
+          (peer.mode ? MODES[peer.mode] : "starting");
       const state = out.has(name) ? "taken out" : isThere(peer) ? closingOf(chain, name) || mode : absenceOf(peer);
       const isOffFloor = alarms.some(({ cause, who }) => cause === "robot_off_floor" && who === name);
       const why = isOffFloor ? "stands where the map is closed" : describeDriving(peer, rooms, holdUps);

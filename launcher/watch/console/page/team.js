@@ -3,6 +3,7 @@
 import { Contacts } from "./contacts.js";
 import { LinkReports } from "./link_reports.js";
 import { reconcile } from "./one_state.js";
+import { OrderReports } from "./order_reports.js";
 import { PersonNews } from "./person_news.js";
 
 /** @import {Alarms, Battery, Chain, Coverage, Deployment, Envelope, FaultFrame, Mission, MessagesFrame, Moment, Peer, Point, Relief} from "./types.js" */
@@ -35,8 +36,7 @@ export class Team {
   contacts = new Contacts();
   /** @type {FaultFrame[]} */
   faults = [];
-  /** @type {Map<string, Set<string>>} the peers that have confirmed each order according to the replies, by its id */
-  #confirmed = new Map();
+  #orders = new OrderReports();
   /** @type {Map<string, Peer>} */
   #peers = new Map();
   /** @type {Set<string> | null} the peers whose processes are up; null: not reported yet */
@@ -102,7 +102,7 @@ export class Team {
       // The playback has jumped back.
       this.#chain = this.#relief = this.#coverage = this.#alarms = this.#deployment = null;
       this.#batteries.clear();
-      this.#confirmed.clear();
+      this.#orders = new OrderReports();
       this.#links.latest.clear();
       for (const news of this.#persons.values()) news.forget();
     }
@@ -123,7 +123,7 @@ export class Team {
     const untold_s = this.#chain && this.#time_s - this.#chain.time_s;
     const placements = this.#deployment?.placements ?? [];
     const nodes = [...(this.#deployment?.nodes ?? []), ...(this.#chain?.body.routers ?? [])];
-    const chain = untold_s !== null && untold_s < OLD_S ? this.#chainWithReplies() : null;
+    const chain = this.#chain && this.#time_s < this.#chain.time_s + OLD_S ? this.#chain.body : null;
     const relief = this.#relief && this.#time_s < this.#relief.time_s + OLD_S ? this.#relief.body : null;
     const peers = [...this.#peers.values()].map((peer) => {
       return { ...peer, up: this.#isUp(peer.name), battery: this.#batteryOf(peer.name, relief) };
@@ -142,6 +142,7 @@ export class Team {
       routerErrors_m: new Map(nodes.flatMap(({ name, error_m }) => (error_m ? [[name, error_m]] : []))),
       contact: null,
       chain,
+      orders: this.#orders.at(this.#time_s),
       untold_s,
       persons,
       isCrew: this.#isCrew,
@@ -153,20 +154,6 @@ export class Team {
       signalScale: this.#signalScale,
       isByRadio: this.#isByRadio,
     };
-  }
-
-  /**
-   * The latest report of the chain. The replies to an order may know more confirmations, because they come sooner, and
-   * from both sides of a gap.
-   * @returns {Chain | null}
-   */
-  #chainWithReplies() {
-    if (!this.#chain) return null;
-    const orders = this.#chain.body.orders?.map(({ unconfirmed = [], ...standing }) => ({
-      ...standing,
-      unconfirmed: unconfirmed.filter((name) => standing.ids.some((id) => !this.#confirmed.get(id)?.has(name))),
-    }));
-    return { ...this.#chain.body, orders };
   }
 
   /**
@@ -211,8 +198,9 @@ export class Team {
     } else if (body.kind === "advice") {
       this.#persons.get(body.agent)?.advice.set(sender === body.agent, { body, time_s });
     } else if (body.kind === "order_reply") {
-      const before = this.#confirmed.get(body.correlation) ?? [];
-      this.#confirmed.set(body.correlation, new Set([...before, ...body.confirmed]));
+      this.#orders.hearReply(body);
+    } else if (body.kind === "ledger") {
+      this.#orders.hearRobot(sender, body.orders, time_s);
     } else if (body.kind === "battery") {
       this.#batteries.set(sender, { body, time_s });
     } else if (body.kind === "relief") {
@@ -236,6 +224,7 @@ export class Team {
     const last = this.#chain;
     if (!last || !this.#isSecondVoice(sender, body)) {
       this.#chain = { body, time_s, sender };
+      this.#orders.hearChain(body, time_s);
     } else if (last.body.holds && !body.holds && this.#peers.get(last.sender)?.role !== "base_station") {
       this.#chain = { ...last, body: { ...body, leader: last.body.leader, acting: null } };
     }

@@ -120,7 +120,7 @@ export interface ContactFrame {
 }
 
 export interface Instruction {
-  what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday" | "free" | "close";
+  what: "hold" | "go" | "leave" | "meet" | "go_on" | "prefer" | "mayday" | "free" | "close" | "open" | "locate";
   robot: string | null;
   place: Point | null;
   agent?: string | null;
@@ -131,8 +131,16 @@ export interface OrderInForce {
   /** The orders behind this entry. Taking the entry back ends them. */
   ids: string[];
   unconfirmed?: string[];
-  /** The polygon of a `close`. */
+  /** The polygon of a `close` or an `open`. */
   area?: Point[];
+  /** What a `go_on` has cancelled. */
+  taken_back?: Instruction[];
+}
+
+/** A robot's own list of the orders, while nobody near it reports the chain. */
+export interface OwnOrders {
+  kind: "ledger";
+  orders: OrderInForce[];
 }
 
 export interface Heartbeat {
@@ -271,6 +279,7 @@ export interface Chain {
   route: string[];
   instructions: Instruction[];
   orders?: OrderInForce[];
+  pending_orders?: OrderInForce[];
   last_place: Point | null;
   last_place_s: number | null;
   /** Empty without a crew. */
@@ -406,6 +415,7 @@ export interface FaultFrame {
 
 export type Body =
   | OrderReply
+  | OwnOrders
   | Heartbeat
   | State
   | Intent
@@ -611,6 +621,8 @@ export interface Moment {
   reviewed?: string;
   /** The latest report of the chain, with the server's judgement of contact; null if there is no recent report. */
   chain: Chain | null;
+  /** The orders in force, and the other orders that a peer has not confirmed, as the team has last reported them. */
+  orders: OrderInForce[];
   /** Time since the last report of the chain; null if there has never been one. */
   untold_s: number | null;
   /** The only person, or the persons of a crew in the order of the scenario. */

@@ -120,7 +120,9 @@ export function instruction({ what, robot, agent }, there) {
     mayday: `${who}: is kept first, after a mayday`,
     meet: `meet ${called("agent", "the")} at ${there}`,
     close: `closed: the area at ${there}`,
-    go_on: `${who}: go on`,
+    open: `opened: the area at ${there}`,
+    locate: `${agent ?? called("agent", "the")}: located at ${there}`,
+    go_on: agent ? `${who}: is followed as usual` : `${who}: go on`,
   }[what];
 }
 

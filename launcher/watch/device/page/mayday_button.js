@@ -8,7 +8,7 @@ import { signal } from "./talk/sound.js";
 
 /** @import {Tune} from "./talk/sound.js" */
 /** @import {Talk} from "./talk/talk.js" */
-/** @import {TextState} from "./types.js" */
+/** @import {TextLine, TextState} from "./types.js" */
 
 /** Time for which the button must be held. An accidental touch is shorter. */
 const HOLD_MS = 2000;
@@ -29,6 +29,9 @@ const PROGRESS = {
   waiting: "Not delivered yet. It goes as soon as you are in contact.",
   delivered: "Delivered to the base station. Not acknowledged yet.",
 };
+
+const UNDELIVERED = "Not delivered: the mission is over. Call for help by other means.";
+const UNANSWERED = "Delivered, but the mission ended without an answer. Call for help by other means.";
 
 const LEFT_OVER = "Your mayday of the last mission was not delivered. If you need help, call again.";
 
@@ -71,10 +74,16 @@ export class MaydayButton {
     const refused = last?.state === "refused" ? `Mayday refused: ${last.reason}.` : "";
     const isLeftOver = !call && this.#talk.leftOver.some(({ channel }) => channel === "mayday");
     return {
-      progress: open ? (answer ? `✓ ${answer}` : (PROGRESS[open.state] ?? "")) : "",
+      progress: open ? (answer ? `✓ ${answer}` : this.#describeProgress(open)) : "",
       isAcknowledged: Boolean(open && answer),
       outcome: isLeftOver ? LEFT_OVER : refused || ended,
     };
+  }
+
+  /** How far a call has come that no operator has answered. @param {TextLine} call */
+  #describeProgress(call) {
+    if (this.#talk.isOver) return this.#talk.isLost(call) ? UNDELIVERED : UNANSWERED;
+    return PROGRESS[call.state] ?? "";
   }
 
   #call() {

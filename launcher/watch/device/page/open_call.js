@@ -42,7 +42,7 @@ export class OpenCall {
       this.#kept = stored?.mission === mission ? stored.call : null;
       this.#called_ms = this.#kept && stored.called_ms;
       const isLeftOver = isReloaded && stored?.call && !this.#kept && isOnItsWay(stored.call);
-      if (isLeftOver) this.#talk.leftOver = [stored.call];
+      if (isLeftOver) this.#talk.leftOver.push(stored.call);
     } catch {
       this.#kept = null;
     }

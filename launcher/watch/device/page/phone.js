@@ -76,19 +76,24 @@ class Phone {
   take(frame) {
     this.heard_ms = performance.now();
     if (frame.kind === "owner") {
+      this.ended = "";
       this.talk.join(frame.mission);
       this.mayday.open.begin(frame.mission);
       this.steps.isWanted = frame.counts_steps;
     }
     this.talk.take(frame);
     if (frame.kind === "building") this.building = new Building(frame.building);
-    if (frame.kind === "ended") [this.ended, this.advice, this.signal] = [frame.text, null, null];
+    if (frame.kind === "ended") {
+      this.ended = frame.text;
+      this.advice = null;
+      this.signal = null;
+      this.talk.isOver = true;
+    }
     if (frame.kind === "signal") this.signal = frame;
     if (frame.kind === "messages") {
       const body = frame.messages[0]?.body;
       this.advice = body?.kind === "advice" ? body : null;
       this.advised = { steady_ms: performance.now(), wall_ms: Date.now() };
-      if (this.advice) this.ended = "";
       if (this.advice && this.advice.agent !== "agent") showOwner(this.advice.agent);
     }
     this.show();
@@ -115,7 +120,8 @@ class Phone {
       talks,
       Boolean(progress),
     );
-    showMeter(this.signal, this.talk.capacity?.route.length === 0);
+    const isSilent = !advice && !this.talk.capacity; // the last signal would stay for some seconds
+    showMeter(isSilent ? null : this.signal, this.talk.capacity?.route.length === 0);
     this.leaving.show(advice);
     this.checks.show();
     this.talk.show();

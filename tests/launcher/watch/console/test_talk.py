@@ -5,6 +5,7 @@ from __future__ import annotations
 from queue import SimpleQueue
 from unittest.mock import create_autospec
 
+import pytest
 from msgspec import structs
 
 from launcher.watch.console import talk
@@ -13,7 +14,11 @@ from protocol.buses.data_client import DataClient
 from tests.missions import make_mission
 
 
-def test_a_mayday_that_has_waited_in_the_page_is_dated_in_mission_time(monkeypatch):
+@pytest.mark.parametrize(
+    ("channel", "age_s", "stated"),
+    [("mayday", 20.0, "text/plain;at_s=40.000"), ("text", 20.0, "text/plain;at_s=40.000"), ("text", 0.0, None)],
+)
+def test_what_has_waited_in_the_page_is_dated_in_mission_time(monkeypatch, channel, age_s, stated):
     put = SimpleQueue()
     client = create_autospec(DataClient)
     client.return_value.past_texts.return_value = ()
@@ -23,7 +28,7 @@ def test_a_mayday_that_has_waited_in_the_page_is_dated_in_mission_time(monkeypat
 
     link = talk.Talk(mission, mission.entry("agent"), lambda: 50.0, None)
     try:
-        link.write(Write(id=1, token="1", channel="mayday", text="I need help.", age_s=20.0))
-        assert put.get() == ("mayday", b"I need help.", "text/plain;at_s=40.000")
+        link.write(Write(id=1, token="1", channel=channel, text="I need help.", age_s=age_s))
+        assert put.get() == (channel, b"I need help.", stated)
     finally:
         link.close()

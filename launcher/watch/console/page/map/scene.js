@@ -5,6 +5,7 @@ import { escortOf } from "../driving.js";
 import { absenceOf, closingOf, indispensableOf } from "../gap.js";
 import { linesOf } from "../links.js";
 import { describeNearness, statusOf } from "../routers.js";
+import { instructionsOf } from "../standing_orders.js";
 import { hasTrail, isLocated, isSpread, storeysOf } from "../whereabouts.js";
 import { distance_m, MODES, shortened } from "../words.js";
 import { placeSigns } from "./apart.js";
@@ -15,6 +16,7 @@ import { drawGround, drawIntention } from "./intentions.js";
 import { drawLabels } from "./labels.js";
 import { drawCircle } from "./likely_place.js";
 import { drawBase, drawCharge, drawLink, drawRing, drawRobot, drawRouter, drawTarget, drawTether } from "./marks.js";
+import { markUnconfirmedAreas } from "./order_marks.js";
 import { drawWhereabouts, markPerson, noteStorey } from "./persons.js";
 import { uncoverNames } from "./room_names.js";
 
@@ -89,9 +91,10 @@ export function drawScene(context, view, colours, moment, extras) {
     const at = shown(router);
     if (at) notes.push(markRouter(context, colours, moment, name, at));
   }
-  for (const at of (moment.chain?.instructions ?? []).map(({ place }) => shown(place))) {
+  for (const at of instructionsOf(moment).map(({ place }) => shown(place))) {
     if (at) drawFlag(context, at, colours);
   }
+  notes.unshift(...markUnconfirmedAreas(context, view, colours, moment));
   const smallest_m = Math.min(...extras.radii_m.values());
   const radius = (/** @type {string} */ name) => {
     const radius_m = extras.radii_m.get(name) ?? smallest_m;

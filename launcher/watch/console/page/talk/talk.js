@@ -4,12 +4,14 @@ import { fill, keep, part, setText } from "../lists.js";
 import { clock, listed, sentence } from "../words.js";
 import { whileHeld } from "./held.js";
 import { Microphone } from "./microphone.js";
+import { Outbox } from "./outbox.js";
 import { Scroll } from "./scroll.js";
 import { isMuted, signal } from "./sound.js";
 import { Speaker } from "./speaker.js";
 
 /** @import {Feed} from "../feed.js" */
 /** @import {CapacityFrame, Frame, Sending, TextLine, TextState} from "../types.js" */
+/** @import {Unsent} from "./outbox.js" */
 /** @import {Tune} from "./sound.js" */
 
 /**
@@ -18,13 +20,6 @@ import { Speaker } from "./speaker.js";
  * @property {string} far
  * @property {string} unlinked says that the near end does not answer the page's server
  * @property {(line: TextLine) => string} sender
- */
-
-/**
- * @typedef {object} Unsent
- * @property {Sending} sending
- * @property {number} written_ms by the wall clock, which also runs while a phone sleeps
- * @property {string} refusal
  */
 
 /** @type {Tune} */
@@ -36,6 +31,17 @@ const ARRIVED = [
 /** Whether a text of this end has yet to reach the other end. @param {TextLine} line */
 export function isOnItsWay({ state }) {
   return state === "sending" || state === "waiting";
+}
+
+/** The texts among some entries of the outbox. @param {[string, Unsent][]} entries @returns {TextLine[]} */
+function asLines(entries) {
+  return entries.flatMap(([id, { sending, refusal }]) => {
+    if (sending.kind !== "write") return [];
+    const { channel, text, agent } = sending;
+    const state = refusal ? "refused" : "sending";
+    const unknown = { sender: "", at_s: null, acknowledgement: null, ending: null, waits_for: [] };
+    return [{ id, channel, text, state, reason: refusal, agents: agent ? [agent] : [], ...unknown }];
+  });
 }
 
 export class Talk {
@@ -56,8 +62,9 @@ export class Talk {
   leftOver = [];
   /** @type {TextLine[] | null} null: the server has sent no lines yet */
   #told = null;
-  /** @type {Map<string, Unsent>} the texts that the peer is not known to have, by token */
-  #unsent = new Map();
+  /** Whether the server has said that the mission is over. Nothing is delivered then. */
+  isOver = false;
+  #outbox = new Outbox();
   /** @type {string | null} identifies the mission that the texts belong to; null: none is known */
   #mission = null;
   /** Whether the server has named its mission since the connection was opened. Nothing is sent before that. */
@@ -88,7 +95,8 @@ export class Talk {
 
   /** The server's texts, followed by the texts that the server does not have. @returns {TextLine[]} */
   get lines() {
-    const unsent = [...this.#unsent.values()].filter(({ refusal }) => !refusal).map(({ sending }) => sending);
+    const own = this.#outbox.entries.filter(([, { mission }]) => mission === this.#mission);
+    const unsent = own.flatMap(([, { sending, refusal }]) => (refusal ? [] : [sending]));
     const lines = (this.#told ?? []).map((line) => {
       for (const one of unsent) {
         if (one.kind !== "acknowledge" || one.at_s !== line.at_s || one.agent !== (line.agents[0] ?? null)) continue;
@@ -97,18 +105,12 @@ export class Talk {
       }
       return line;
     });
-    for (const [id, { sending, refusal }] of this.#unsent) {
-      if (sending.kind !== "write" || lines.some((line) => line.id === id)) continue;
-      const [{ channel, text, agent }, state] = [sending, /** @type {TextState} */ (refusal ? "refused" : "sending")];
-      const unknown = { sender: "", at_s: null, acknowledgement: null, ending: null, waits_for: [] };
-      lines.push({ id, channel, text, state, reason: refusal, agents: agent ? [agent] : [], ...unknown });
-    }
-    return lines;
+    return [...lines, ...asLines(own.filter(([token]) => !lines.some(({ id }) => id === token)))];
   }
 
   /** What the chain carries to the chosen person, or to all persons in reach; null if the near end is silent. */
   get capacity() {
-    if (!this.#feed.isOpen || !this.chain) return null;
+    if (!this.#feed.isOpen || !this.chain || this.isOver) return null;
     return this.to ? (this.chain.crew[this.to] ?? null) : this.chain.capacity;
   }
 
@@ -134,7 +136,7 @@ export class Talk {
     const before = this.isWhole && this.#told && new Set(this.#told.map(({ id }) => id));
     [this.#told, this.isWhole] = [frame.lines, frame.is_whole];
     // A server that ends forgets the texts that its peer has not taken. The page then gives them to the next server.
-    for (const { id, state } of frame.lines) if (state !== "sending") this.#unsent.delete(id);
+    for (const { id, state } of frame.lines) if (state !== "sending") this.#outbox.remove(id);
     if (before && frame.lines.some(({ id, state }) => state === "received" && !before.has(id))) signal(ARRIVED);
     this.show();
   }
@@ -144,19 +146,25 @@ export class Talk {
    * @param {string | null} mission null: a simulation or a recording, which takes no texts
    */
   join(mission) {
-    if (!mission || (this.#mission && mission !== this.#mission)) {
-      this.leftOver = this.lines.filter(isOnItsWay);
-      this.#unsent.clear();
+    const stale = this.#outbox.entries.filter(([, unsent]) => unsent.mission && unsent.mission !== mission);
+    if (!mission || stale.length || (this.#mission && mission !== this.#mission)) {
+      const lost = [...(this.#mission === mission ? [] : this.lines), ...asLines(stale)].filter(isOnItsWay);
+      this.leftOver = [...new Map(lost.map((line) => [line.id, line])).values()];
+      for (const [token] of mission ? stale : this.#outbox.entries) this.#outbox.remove(token);
       this.#told = null;
       this.chain = null;
       this.isWhole = false;
     }
     this.#mission = mission;
+    this.isOver = false;
     if (this.#hasJoined) return;
 
     this.#hasJoined = true;
     if (this.to) this.#feed.speakTo(this.to);
-    for (const [token, unsent] of this.#unsent) if (!unsent.refusal) this.#offer(token, unsent);
+    for (const [token, unsent] of this.#outbox.entries) {
+      this.#outbox.put(token, { ...unsent, mission });
+      if (!unsent.refusal) this.#offer(token, { ...unsent, mission });
+    }
   }
 
   /** The connection has broken. The next server at this address may belong to another mission. */
@@ -172,10 +180,15 @@ export class Talk {
   /** Send something now, or as soon as there is a connection. @param {Sending} sending */
   send(sending, written_ms = Date.now()) {
     const token = crypto.getRandomValues(new Uint32Array(3)).join("-");
-    const unsent = { sending, written_ms, refusal: "" };
-    this.#unsent.set(token, unsent);
+    const unsent = { sending, written_ms, refusal: "", mission: this.#mission };
+    this.#outbox.put(token, unsent);
     if (this.#hasJoined) this.#offer(token, unsent);
     this.show();
+  }
+
+  /** Whether a text was still on its way when its mission ended. @param {TextLine} line */
+  isLost(line) {
+    return this.leftOver.includes(line) || (this.isOver && isOnItsWay(line));
   }
 
   /** Bring the elements up to date. */
@@ -198,7 +211,8 @@ export class Talk {
       ([name, { route }]) => !route.length && !this.regained.has(name),
     );
     const gap = this.obstacle || (silent.length ? `no answer from ${listed(silent.map(([name]) => name))}` : "");
-    const blocked = gap && `${sentence(gap)} Messages wait; voice is lost.`;
+    const waits = gap && `${sentence(gap)} Messages wait; voice is lost.`;
+    const blocked = this.isOver ? "The mission is over. Nothing is delivered any more." : waits;
     setText(part("talk-fault"), this.microphone.fault || blocked || (fault ? sentence(fault) : ""));
     part("muted").hidden = !this.chain || !isMuted();
     this.#scroll.follow();
@@ -211,7 +225,7 @@ export class Talk {
       lines,
       ({ id }) => id,
       (entry, line) => {
-        entry.className = `${this.leftOver.includes(line) ? "refused" : line.state} ${line.channel}`;
+        entry.className = `${this.isLost(line) ? "refused" : line.state} ${line.channel}`;
         entry.classList.toggle("aside", Boolean(this.to && line.agents.length && !line.agents.includes(this.to)));
         fill(entry, [
           ["span", line.text],
@@ -222,17 +236,21 @@ export class Talk {
   }
 
   /** @param {string} token @param {Unsent} unsent */
-  async #offer(token, { sending, written_ms }) {
+  async #offer(token, unsent) {
+    const { sending, written_ms } = unsent;
     const age = sending.kind === "write" ? { age_s: Math.max(Date.now() - written_ms, 0) / 1000 } : {};
     const { accepted, text, unanswered } = await this.#feed.request({ ...sending, ...age, token });
-    if (accepted && sending.kind === "acknowledge") this.#unsent.delete(token);
-    if (!accepted && !unanswered) this.#unsent.set(token, { sending, written_ms, refusal: text });
+    if (accepted && sending.kind === "acknowledge") this.#outbox.remove(token);
+    if (!accepted && !unanswered) this.#outbox.put(token, { ...unsent, refusal: text });
   }
 
   /** @param {TextLine} line */
   #describe(line) {
-    if (this.leftOver.includes(line)) return "✕ not delivered: its mission has ended";
     const { at_s, state, reason, channel, acknowledgement, ending, agents, waits_for } = line;
+    if (this.isLost(line)) {
+      const missed = agents.length ? agents : waits_for; // the others of a crew have got it
+      return `✕ not delivered${this.isCrew && missed.length ? ` to ${listed(missed)}` : ""}: its mission has ended`;
+    }
     const states = {
       sending: `not sent yet: waiting for ${this.#ends.near}`,
       waiting: `waiting for ${agents.length || !waits_for.length ? "the chain" : listed(waits_for)}`,
@@ -243,7 +261,8 @@ export class Talk {
     /** @type {Partial<Record<TextState, string>>} */
     const delays = { sending: " (not sent yet)", waiting: " (waits for the chain)" };
     const last = ending ?? acknowledgement;
-    const answer = last && `${ending ? "ended" : "acknowledged"}${delays[last] ?? ""}`;
+    const delay = last && delays[last] && (this.isOver ? " (not delivered)" : delays[last]);
+    const answer = last && `${ending ? "ended" : "acknowledged"}${delay ?? ""}`;
     const to = this.isCrew && state !== "received" ? `to ${listed(agents) || "all"}` : "";
     const words = [at_s === null ? "" : clock(at_s), to, channel === "mayday" ? "mayday" : "", states[state], answer];
     return words.filter((word) => word).join(" · ");

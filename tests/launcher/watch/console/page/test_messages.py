@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
 from msgspec import structs
 from playwright.sync_api import Page, expect
 
-from launcher.watch.console.frames import CapacityFrame, MessagesFrame, OwnerFrame, TextLine, TextsFrame
+from launcher.watch.console.frames import CapacityFrame, EndedFrame, MessagesFrame, OwnerFrame, TextLine, TextsFrame
+from launcher.watch.console.server import PAGE
 from launcher.watch.device.phone_page import FOLDERS
 from protocol.messages import Advice, Envelope
 from tests.launcher.watch.console.page.conftest import serving
@@ -60,7 +62,100 @@ def test_no_order_comes_from_the_letters_of_a_message(page: Page, tmp_path: Path
         assert written(page) == ["leave", "hold"]
 
 
-@pytest.mark.parametrize(("mission", "reloads"), [("first", False), ("second", False), ("second", True)])
+def begin_sending(page: Page) -> None:
+    page.locator("#peers b", has_text="robot1").click()
+    page.get_by_role("menuitem", name="Send robot1 to a position").click()
+
+
+def ask_to_close(page: Page) -> None:
+    page.locator("#area").click()
+    for corner in (200, 260):
+        page.locator("#team").click(position={"x": corner, "y": corner})
+    page.get_by_role("menuitem", name="Close this area").click()
+
+
+BEGINNINGS = {
+    "a robot's menu": lambda page: page.locator("#peers b", has_text="robot1").click(),
+    "the map's menu": lambda page: page.locator("#team").click(position={"x": 300, "y": 200}),
+    "a goal is awaited": begin_sending,
+    "an area is awaited": lambda page: page.locator("#area").click(),
+    "a question": ask_to_close,
+    "the help": lambda page: page.locator("#help").click(),
+    "a message": lambda page: page.locator("#text").click(),
+}
+"""What an operator may have begun with the mouse."""
+
+
+def test_whatever_is_open_no_sentence_gives_an_order_and_alt_h_holds_all(page: Page, tmp_path: Path) -> None:
+    def orders() -> list[tuple[str, str | None]]:
+        asked = [wish["order"] for wish in page.evaluate("written.splice(0)") if "order" in wish]
+        return [(order["what"], order["robot"]) for order in asked]
+
+    def begin_anew(begin) -> None:
+        for _ in range(2):  # the first may only close a menu
+            page.keyboard.press("Escape")
+        page.locator("#title").click()
+        tell(page, *Broken().greeting(), NO_CHAIN)
+        begin(page)
+
+    with serving(Broken(), tmp_path / "address") as door:
+        open_page(page, door.address)
+        for name, begin in BEGINNINGS.items():
+            begin_anew(begin)
+            page.keyboard.type("hold still\nnot that\n\ngo on to it\n")
+            assert orders() == [], name
+
+            begin_anew(begin)
+            page.keyboard.press("Alt+h")
+            assert orders() == [("hold", None)], name
+
+        page.locator("#text").dispatch_event("keydown", {"key": "˙", "code": "KeyH", "altKey": True})  # as on a Mac
+        assert orders() == [("hold", None)]
+
+        begin_anew(begin_sending)
+        page.keyboard.type("t\n")
+        page.keyboard.press("Alt+r")
+        assert orders() == [("go", "robot1")], "the keyboard still gives the order, with Alt"
+
+
+@pytest.mark.parametrize("is_phone", [True, False])
+def test_a_text_outlasts_a_reload_and_is_not_promised_after_the_end(page: Page, tmp_path: Path, is_phone: bool) -> None:
+    greeting = [OwnerFrame(mission="first"), NO_CHAIN] if is_phone else [*Broken().greeting(), NO_CHAIN]
+    with serving(Advising(), tmp_path / "address", FOLDERS if is_phone else (PAGE,)) as door:
+        open_page(page, door.address)
+        tell(page, *greeting, TextsFrame(lines=()))
+        page.evaluate("fail()")
+        page.locator("#text").fill("Smoke here")
+        page.keyboard.press("Enter")
+        page.reload()
+        page.clock.run_for(10)
+        tell(page, *greeting, TextsFrame(lines=()))
+        (sent,) = page.evaluate("written.splice(0)")
+        assert sent["text"] == "Smoke here"
+
+        text = TextLine(id=sent["token"], sender="agent", channel="text", text="Smoke here", at_s=9.0, state="waiting")
+        call = structs.replace(text, id="2", channel="mayday", text="I need help.")
+        lines = (text, call) if is_phone else (text,)
+        tell(page, TextsFrame(lines=lines))
+        page.reload()
+        page.clock.run_for(10)
+        tell(page, *greeting, TextsFrame(lines=lines))
+        assert written(page) == [], "the peer has the text"
+
+        tell(page, EndedFrame(text="The run has ended."))
+        page.evaluate("fail()")
+        page.clock.run_for(300)
+        expect(page.locator("#lines small")).to_have_text(["✕ not delivered: its mission has ended"] * len(lines))
+        assert not re.search(
+            "wait|as soon as|trying again", " ".join(page.locator("#talk-fault, header").all_inner_texts())
+        )
+        if is_phone:
+            expect(page.locator("#detail")).to_contain_text("Not delivered: the mission is over")
+
+
+@pytest.mark.parametrize(
+    ("mission", "reloads"), [("first", False), ("first", True), ("second", False), ("second", True)]
+)
 def test_what_waits_for_the_radio_goes_only_into_its_own_mission(page, tmp_path, mission, reloads) -> None:
     waiting = TextLine(id="1", sender="agent", channel="text", text="Smoke here", at_s=9.0, state="waiting")
     with serving(Advising(), tmp_path / "address", FOLDERS) as door:
@@ -85,7 +180,7 @@ def test_what_waits_for_the_radio_goes_only_into_its_own_mission(page, tmp_path,
         expect(page.locator("#title")).to_have_text("Go on")
         expect(page.locator("#leaving")).to_have_text("I am leaving")
         expect(page.locator("#call")).to_contain_text("Your mayday of the last mission was not delivered")
-        lost = ["I need help."] if reloads else ["Smoke here", "I am leaving", "I need help."]
+        lost = ["Smoke here"] * (not reloads) + ["I am leaving", "I need help."]
         expect(page.locator("#lines .refused span")).to_have_text(lost)
 
 

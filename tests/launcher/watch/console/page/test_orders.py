@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -12,11 +15,14 @@ from launcher.describe.scenario_file.fault_timetable import Kill
 from launcher.watch.console.frames import AnswerFrame, MessagesFrame, Play
 from launcher.watch.console.player import Player
 from launcher.watch.console.simulated_film import SimulatedFilm
-from protocol.messages import Instruction, OrderInForce, OrderReply
+from protocol.messages import Instruction, OperatorOrder, OrderInForce, OrderReply
 from tests.agents.peer.orders.split_team import CORNER, ROBOTS, SplitTeam
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, serving
 from tests.launcher.watch.console.page.played_server import open_page, tell
 from tests.launcher.watch.console.page.shown_mission import Broken
+
+ACROSS = (5.0, -0.5), (6.0, -0.5), (6.0, 3.5), (5.0, 3.5)
+"""An area that cuts off the end of the corridor."""
 
 
 @pytest.mark.long
@@ -34,8 +40,11 @@ def test_the_page_says_who_has_confirmed_an_order_without_a_leader(page: Page, t
         expect(note).to_contain_text(who, timeout=PATIENCE_MS)
         expect(listed).to_contain_text("Not confirmed by robot2, robot3, robot4.", timeout=PATIENCE_MS)
         expect(note).to_contain_text("Partly confirmed", timeout=PATIENCE_MS)
+        expect(page.locator("#on-hold")).to_have_text("Hold all: not confirmed by 3 robots")
         listed.get_by_role("button", name="Take back").click()
-        expect(listed).to_have_count(0, timeout=PATIENCE_MS)
+        expect(listed).to_contain_text("All robots: go on")
+        expect(listed).to_contain_text("Not confirmed by robot2, robot3, robot4.")
+        expect(listed.get_by_role("button")).to_be_hidden()
 
 
 @pytest.mark.long
@@ -96,6 +105,91 @@ def test_the_list_and_the_note_have_every_confirmation_that_either_knows(page: P
         tell(page, report(52))
         expect(page.locator("#instructions li")).to_contain_text("Confirmed by all.")
         assert page.locator("#notes li").count() == 0
+
+
+@contextmanager
+def watching(page: Page, team: SplitTeam, folder: Path) -> Iterator[None]:
+    """Open the console of a simulated team. Only the page moves its time on from now."""
+    player = Player(SimulatedFilm(team.mission, CORNER, team.team, 600.0))
+    player.play(Play(speed=4.0))
+    with serving(player, folder / "address") as door:
+        page.goto(door.address)
+        yield
+
+
+def give_at(team: SplitTeam, at_s: float, what: str, **fields) -> None:
+    """Let another operator give an order, and repeat it for three seconds."""
+    given_s = team.mission.epoch_unix_s + at_s
+    order = OperatorOrder(what=what, correlation=f"{what} {at_s}", given_s=given_s, **fields)
+    for repetition in range(12):
+        team.time.call_at(at_s + 0.25 * repetition, lambda: team.send(order))
+
+
+@pytest.mark.long
+def test_every_page_lists_a_closure_until_the_last_robot_has_it(page: Page, tmp_path: Path) -> None:
+    team = SplitTeam(robots=ROBOTS[:2])
+    team.time.call_at(2.0, lambda: team.split("robot2"))
+    give_at(team, 3.0, "close", area=ACROSS)
+    with watching(page, team, tmp_path):
+        listed = page.locator("#instructions li")
+        expect(page.locator("#alarms")).to_contain_text("robot2")
+        expect(page.locator("#clock")).to_have_text(re.compile("0:[1-5]"))
+        page.reload()
+        expect(listed).to_contain_text("Confirmed by base, robot1. Not confirmed by robot2.")
+        expect(listed).to_have_class("partly")
+        assert team.orders("base").book.ledger.entries[0].done, "the team's map has the area"
+
+        page.keyboard.press("Space")
+        expect(page.locator("#source")).to_contain_text("paused")
+        team.heal()
+        page.keyboard.press("Space")
+        expect(listed).to_have_count(0)
+        expect(page.locator("#legend")).to_contain_text("closed")
+
+
+@pytest.mark.long
+def test_the_order_of_the_last_robot_is_listed_and_can_be_taken_back(page: Page, tmp_path: Path) -> None:
+    team = SplitTeam(robots=ROBOTS[:2])
+    for name in ("base", "robot1"):
+        team.time.call_at(2.0, team.peers[name].kill)
+    give_at(team, 6.0, "go", robot="robot2", place=(1.5, 4.0))
+    with watching(page, team, tmp_path):
+        listed = page.locator("#instructions li")
+        expect(listed).to_contain_text("Robot2: go to")
+        page.reload()
+        expect(listed).to_contain_text("Confirmed by robot2. Not confirmed by base, robot1.")
+        listed.get_by_role("button", name="Take back").click()
+        expect(listed).to_contain_text("Robot2: go on")
+    assert team.orders("robot2").instructions == ()
+
+
+@pytest.mark.long
+def test_go_on_ends_the_hold_and_keeps_a_later_meeting(page: Page, tmp_path: Path) -> None:
+    team = SplitTeam(robots=ROBOTS[:2])
+    give_at(team, 1.0, "hold")
+    give_at(team, 2.0, "meet", place=(10.0, 1.5))
+    with watching(page, team, tmp_path):
+        listed = page.locator("#instructions li")
+        expect(listed).to_have_count(2)
+        page.locator("#go-on").click()
+        expect(page.locator("#notes li").last).to_contain_text("Confirmed: The team goes on.")
+        expect(listed).to_have_text([re.compile("^Meet the person")])
+
+        page.locator("#go-on").click()
+        expect(page.locator("#notes li").last).to_contain_text("The meeting is cancelled, and the team goes on.")
+
+
+@pytest.mark.long
+def test_a_robot_that_stops_short_of_its_goal_has_not_arrived(page: Page, tmp_path: Path) -> None:
+    team = SplitTeam(robots=((1.5, 4.0),))
+    give_at(team, 1.0, "hold")
+    give_at(team, 2.0, "go", robot="robot1", place=(10.0, 1.5))
+    give_at(team, 3.0, "close", area=ACROSS)
+    give_at(team, 5.0, "go_on", ends=("hold 1.0",))
+    with watching(page, team, tmp_path):
+        expect(page.locator("#alarms")).to_contain_text("Robot1 cannot reach its goal")
+        expect(page.locator("#instructions li")).to_contain_text("The goal cannot be reached.")
+        expect(page.locator("#peers li", has_text="robot1")).to_contain_text("cannot reach its goal")
 
 
 @pytest.mark.long

@@ -91,7 +91,7 @@ def test_a_robot_of_a_live_team_is_killed_only_after_a_confirmation(page: Page, 
             page.keyboard.press("Alt+k")
             expect(question).to_contain_text("Kill robot1?")
             page.keyboard.press("Alt+k")
-            page.keyboard.press("Alt+h")  # the page's keys rest meanwhile
+            page.keyboard.press("Alt+o")  # the page's keys rest meanwhile
             page.keyboard.press(declining)
             expect(question).to_be_hidden()
 
