@@ -231,7 +231,11 @@ def fault(
         mission = folder.read_mission()
         tell(give_order(folder, mission, order) + ".")
         if action == "kill" and for_s is None:
-            tell("It stays down until you restart it: `sightline fault start NAME`.")
+            simulated = [name for name, traits in mission.person_traits.items() if traits.simulated]
+            if list(order.who) == simulated == list(mission.person_traits):
+                tell(f"The run ends, because there is no {mission.naming.noun} to follow; with --for it would go on.")
+            else:
+                tell("It stays down until you restart it: `sightline fault start NAME`.")
 
 
 def _run(

@@ -172,7 +172,7 @@ def outline_grid(
         rings[0],
         rings[1:],
         name=path.stem,
-        source=f"{GRID_SOURCE} {path.name}, outline within {tolerance_m:g} m of its walls",
+        source=f"{GRID_SOURCE} {path.name}, outline within {tolerance_m:.3g} m of its walls",
         assumptions=grid.assumptions,
         unwalled=_bound_unwalled(grid, cells, floor, rings, tolerance),
     ).with_plan(OriginalPlan(path.absolute(), (west, south, east, north)))

@@ -252,6 +252,8 @@ class RunPage:
         rows: list[Sequence[str]] = []
         for at_s, fault in self._trace.leader_terms.mishaps:
             text = f"{fault.text}, as the scenario orders" if fault.is_planned else fault.text
+            if fault.over:
+                text = f"end of the fault “{fault.text.removeprefix('over: ')}”"
             rows.append((f"{at_s:.1f} s", text, followed.get((at_s, fault.text), ""))[:columns])
         return title, heads, rows
 

@@ -22,14 +22,20 @@ if TYPE_CHECKING:
 
     from launcher.simulate.evaluation.outcomes import Outcome
 
-WIDTH_PT: Final = 540
-"""Width of a chart with short labels. The chart shrinks with the page."""
+WIDTH_PT: Final = 310
+"""Width of a chart. It scales with the page, and its labels can still be read on a small phone."""
 
-LEFT_PT: Final = 112
-"""Width for short labels on the left."""
+MARGIN_PT: Final = 18
+"""Room beside a panel, for half of a label of its x axis."""
 
-LEAST_SCALE: Final = 1.04
-"""Least size of a point on a screen, in pixels, at which the labels can still be read."""
+LETTER_PT: Final = STYLE["font.size"]
+"""Size of the letters."""
+
+LINE_PT: Final = 12
+"""Height of a line of text."""
+
+DOTS_PT: Final = 18
+"""Height of a row of dots."""
 
 THEME: Final = {"#000000": "var(--ink)"} | {colour: f"var(--hue{number})" for number, colour in enumerate(COLOURS)}
 """A colour of matplotlib → the page's colour for it, which follows a light or a dark theme."""
@@ -49,10 +55,16 @@ class MissionRow(NamedTuple):
 
 def chart_missions(rows: Sequence[MissionRow]) -> Markup:
     """Draw a dot for each mission, the mean with its interval, and a triangle for teams that know the path."""
+    # A label stands above its dots, so that the dots get the whole width. Heights are in rows of dots.
+    labels = [_wrap(printable(row.label)) for row in rows]
+    ends = np.cumsum([1.2 + len(lines) * LINE_PT / DOTS_PT for lines in labels])
 
     def draw(axes: Axes) -> None:
         least = _label_contact(axes, rows)
-        for place, row in enumerate(rows):
+        for row, lines, end in zip(rows, labels, ends, strict=True):
+            place = end - 0.5
+            axes.text(least, place - 0.4, "\n".join(lines), va="bottom")
+            axes.axhline(end, color="k", alpha=0.3, linewidth=0.6)
             shares = [one.chain for one in row.missions]
             mean = mean_of(shares)
             dots = draw_missions(axes, place, COLOURS[row.hue], shares, mean.value, mean.interval(least))
@@ -60,11 +72,19 @@ def chart_missions(rows: Sequence[MissionRow]) -> Markup:
             dots.set_urls([printable(f"{name_mission(one)}: {100.0 * one.chain:.1f} %") for one in row.missions])
             if row.known_way is not None:
                 axes.plot(row.known_way, place, "k>", markersize=7, markerfacecolor="none")
-        axes.set_yticks(range(len(rows)), [printable(row.label) for row in rows])
-        axes.set_ylim(len(rows) - 0.5, -0.5)
+        axes.set(yticks=[], ylim=(ends[-1], 0.0))
 
-    left_pt = max(LEFT_PT, *(round(12 * text_length(printable(row.label))) + 12 for row in rows))
-    return _make_chart(draw, "Share of the time in contact, a dot for each mission", 22 * len(rows), left_pt)
+    return _make_chart(draw, "Share of the time in contact, a dot for each mission", round(DOTS_PT * ends[-1]))
+
+
+def _wrap(label: str) -> list[str]:
+    """Break a label into lines that fit a panel. Names of classes have no blanks, so a line may end anywhere."""
+    lines = [""]
+    for letter in label:
+        if 1.2 * LETTER_PT * text_length(lines[-1] + letter) > WIDTH_PT - 2 * MARGIN_PT:  # fonts differ in width
+            lines.append("")
+        lines[-1] += letter
+    return lines
 
 
 def chart_curves(rows: Sequence[MissionRow]) -> Markup:
@@ -79,21 +99,21 @@ def chart_curves(rows: Sequence[MissionRow]) -> Markup:
         axes.set_yticks([0.0, 0.5, 1.0], ["0 %", "50 %", "100 %"])
         axes.set(ylabel="missions", ylim=(0.0, 1.0))
 
-    return _make_chart(draw, "Share of missions that keep contact for at least a given share of the time", 150)
+    return _make_chart(draw, "Share of missions that keep contact for at least a given share of the time", 130, 58)
 
 
 def _label_contact(axes: Axes, rows: Sequence[MissionRow]) -> float:
     """Make x the share of the time in contact, and return the least share that it shows."""
     least = math.floor(10.0 * min(0.9, *(one.chain for row in rows for one in row.missions))) / 10.0
     axes.set(xlim=(least, 1.0), xlabel="share of the time in contact")
-    axes.locator_params(axis="x", nbins=7, steps=[1, 2, 5, 10])
+    axes.locator_params(axis="x", nbins=5, steps=[1, 2, 5, 10])
     axes.xaxis.set_major_formatter(lambda share, _: f"{100.0 * share:z.0f} %")
     axes.tick_params(length=0, pad=6)
     finish_panel(axes, "x")
     return least
 
 
-def _make_chart(draw: Callable[[Axes], None], label: str, panel_pt: int, left_pt: int = LEFT_PT) -> Markup:
+def _make_chart(draw: Callable[[Axes], None], label: str, panel_pt: int, left_pt: int = MARGIN_PT) -> Markup:
     """Return an SVG element with one panel, whose text is escaped. ``label`` names it for screen readers.
 
     The panel is ``panel_pt`` high, and has ``left_pt`` for its labels. The ``url`` of an artist becomes its tooltip.
@@ -101,19 +121,17 @@ def _make_chart(draw: Callable[[Axes], None], label: str, panel_pt: int, left_pt
     from matplotlib import rc_context
     from matplotlib.figure import Figure
 
-    width_pt = WIDTH_PT + left_pt - LEFT_PT
     height_pt = panel_pt + 44
     file = io.StringIO()
     with rc_context(STYLE):
-        figure = Figure(figsize=(width_pt / 72, height_pt / 72), frameon=False)
-        box = left_pt / width_pt, 36 / height_pt, 1.0 - (left_pt + 18) / width_pt, panel_pt / height_pt
+        figure = Figure(figsize=(WIDTH_PT / 72, height_pt / 72), frameon=False)
+        box = left_pt / WIDTH_PT, 36 / height_pt, 1.0 - (left_pt + MARGIN_PT) / WIDTH_PT, panel_pt / height_pt
         draw(figure.add_axes(box, frame_on=False))
         for artist in figure.findobj():
             artist.set_clip_on(False)  # a dot at 100 % stays whole
         save_svg(figure, file)
 
-    size = {"viewBox": f"0 0 {width_pt} {height_pt}", "style": f"min-width:{LEAST_SCALE * width_pt:.0f}px"}
-    svg = ElementTree.Element("svg", size | {"role": "img", "aria-label": label})
+    svg = ElementTree.Element("svg", {"viewBox": f"0 0 {WIDTH_PT} {height_pt}", "role": "img", "aria-label": label})
     svg.extend(ElementTree.fromstring(file.getvalue()).iterfind("{*}g"))  # without metadata and style sheet
     for element in svg.findall(".//*"):
         _adapt(element)

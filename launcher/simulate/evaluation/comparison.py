@@ -13,7 +13,7 @@ from launcher.simulate.evaluation.axes import ADVICE, AS_STATED, WORLDS
 from launcher.simulate.evaluation.figures import CONTACT, LOCATING, STEERING, Figure
 from launcher.simulate.evaluation.method_options import split_options
 from launcher.simulate.evaluation.outcomes import Outcome
-from launcher.simulate.evaluation.summary import FEWEST, Mean, compare, distinct, mark_failed, mean_of
+from launcher.simulate.evaluation.summary import FEWEST, Mean, compare, distinct, mark_failed, mean_of, write_worst
 from launcher.wording import counted
 
 NOT_APPLICABLE: Final = "–"
@@ -59,6 +59,10 @@ class Comparison:
     def applying_figures(self) -> list[Figure]:
         """The figures that apply to any mission."""
         return [figure for figure in self.figures if figure.read_all(self.outcomes)]
+
+    def without_empty_figures(self) -> Comparison:
+        """Return this comparison with only the figures that apply to any mission. Take the title from the original."""
+        return replace(self, figures=self.applying_figures)
 
     @property
     def outcomes(self) -> list[Outcome]:
@@ -217,7 +221,7 @@ def write_mean(mean: Mean | None, figure: Figure) -> str:
     """Write a mean and its interval in the figure's unit. For contact, add the value of the worst mission."""
     if mean is None:
         return NOT_APPLICABLE
-    worst = f" ({figure.scale * mean.least:.0f})" if figure is CONTACT and mean.number > 1 else ""
+    worst = f" ({write_worst(mean)})" if figure is CONTACT and mean.number > 1 else ""
     return _write(mean, figure, "") + worst
 
 

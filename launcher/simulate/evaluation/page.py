@@ -65,7 +65,8 @@ class ReportPage:
     def name_teams(self) -> list[str]:
         """Return the heading of each team's column."""
         teams = distinct(self.outcomes, "team")
-        return [counted(int(team), "robot") if team.isdigit() else f"team {team}" for team in teams]
+        named = {axes.AS_STATED: "the scenario's team"}
+        return [counted(int(team), "robot") if team.isdigit() else named.get(team, f"team {team}") for team in teams]
 
     def split_table(self, outcomes: Sequence[Outcome]) -> Iterator[tuple[str, list[str]]]:
         """Yield the title and maps of each part of a table: single maps, each group after its maps, and all maps."""
@@ -81,7 +82,10 @@ class ReportPage:
     def describe_sizes(self, name: str) -> str:
         """Return a note on the number of robots of each team on a map."""
         sizes = {one.team: one.robots for one in self.outcomes if one.map == name and not one.team.isdigit()}
-        return ", ".join(f"{team} = {robots}" for team, robots in sizes.items())
+        return ", ".join(
+            f"{counted(robots, 'robot')} in the scenario" if team == axes.AS_STATED else f"{team} = {robots}"
+            for team, robots in sizes.items()
+        )
 
     def list_rows(self, outcomes: Sequence[Outcome]) -> Iterator[charts.MissionRow]:
         """Yield a row of the charts for each method and team. Two teams share a colour, and differ in their lines."""

@@ -99,7 +99,7 @@ def save_svg(sheet: Sheet, file: Path | TextIO) -> None:
 
 
 def draw_missions(
-    axes: Axes, row: int, colour: str, values: Sequence[float], mean: float, interval: Sequence[float] | None
+    axes: Axes, row: float, colour: str, values: Sequence[float], mean: float, interval: Sequence[float] | None
 ) -> PathCollection:
     """Draw a row with a dot for each mission, and a diamond for the mean with its interval. Return the dots."""
     spread = 0.5 * ((0.5 + 0.618 * np.arange(len(values))) % 1.0 - 0.5)  # equal values can be counted

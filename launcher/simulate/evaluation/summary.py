@@ -63,6 +63,11 @@ class Mean:
         return max(self.value - self.half, lowest), min(self.value + self.half, 1.0)
 
 
+def write_worst(mean: Mean) -> str:
+    """The least of some shares in whole percent. It is rounded down where it would otherwise exceed their mean."""
+    return str(min(round(100.0 * mean.least), math.floor(round(100.0 * mean.value, 1))))
+
+
 def mean_of(values: Iterable[float]) -> Mean:
     """The mean of at least one value."""
     found = np.array(list(values), dtype=np.float64)
@@ -129,7 +134,7 @@ def describe_crews(outcomes: Sequence[Outcome]) -> Iterator[str]:
     for (name, behaviour, policy, team), found in cells.items():
         parts = []
         if means := person_means(found):
-            shares = (f"{person} {100.0 * it.value:.1f} ({100.0 * it.least:.0f})" for person, it in means.items())
+            shares = (f"{person} {100.0 * it.value:.1f} ({write_worst(it)})" for person, it in means.items())
             parts.append(f"% of the time in contact: {', '.join(shares)}")
         if empty := sum(bool(one.ran_empty) for one in found):
             parts.append(f"robots ran empty in {empty} of {counted(len(found), 'mission')}")

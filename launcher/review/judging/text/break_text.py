@@ -124,7 +124,7 @@ def _name_place(shown: MeasuredBreak | ChainBreak) -> str:
 def _name_beginning(one: Break, naming: Naming) -> str:
     shown = one.shown
     if shown.fault is not None:
-        return _name_injection(shown.fault, naming)
+        return _name_injection(shown.fault, naming, shown.agent)
 
     diagnosis = shown.diagnosis
     if diagnosis is not None and diagnosis.cause != "unknown":
@@ -156,8 +156,11 @@ def _count_outlasted_s(shown: MeasuredBreak | ChainBreak) -> float:
     return outlasted_s if outlasted_s > RECOVERY_S else 0.0
 
 
-def _name_injection(fault: InjectedFault, naming: Naming) -> str:
-    action = _INJECTIONS.get(fault.kind, "cut the link").format(*map(naming.call, fault.who))
+def _name_injection(fault: InjectedFault, naming: Naming, agent: str) -> str:
+    names = [naming.call(peer) for peer in fault.who]
+    if fault.kind in ("kill", "pause") and tuple(fault.who) == (agent,):  # it strikes the peer, and never its carrier
+        names[0] = f"the {'peer' if agent in naming.robots else 'device'} of {names[0]}"
+    action = _INJECTIONS.get(fault.kind, "cut the link").format(*names)
     return f"{'the scenario' if fault.is_planned else 'an injected fault'} {action}"
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from itertools import product
 from pathlib import Path
 
 import pypdfium2
@@ -17,11 +18,13 @@ from launcher.review.judging.report import measure
 from launcher.review.pages.run_page import RunPage
 from launcher.review.pages.templating import render
 from launcher.review.trace.mission_trace import MissionTrace
+from launcher.simulate.evaluation.page import ReportPage
 from planning.environment.named_rooms import Room
 from tests.agents.conftest import make_mission
 from tests.launcher.review.judging.made_traces import CORNER
 from tests.launcher.review.pages.made_runs import a_mission
 from tests.launcher.review.pages.whole_page import WholePage
+from tests.launcher.simulate.evaluation.results import ONE
 from tests.launcher.watch.console.page.conftest import browser, page
 from tests.named_floor import named_floor
 
@@ -37,6 +40,11 @@ WORDS = """() => {
     return texts;
 }"""
 """All texts of a page, folded or not, except those in pictures."""
+
+COLOURS = """() => [...document.querySelectorAll("*")].map((element) => {
+    const { color, backgroundColor, fill, stroke } = getComputedStyle(element);
+    return [color, backgroundColor, fill, stroke];
+})"""
 
 NAME_HEIGHTS = """() => [...document.querySelectorAll(".rooms text")].map(
     (text) => parseFloat(text.style.fontSize) * text.ownerSVGElement.getScreenCTM().a
@@ -61,6 +69,12 @@ def size_report(tmp_path_factory: pytest.TempPathFactory) -> str:
     done = CliRunner().invoke(app, words)
     assert done.exit_code == 0, done.output
     return (folder / "size.html").read_text(encoding="utf-8")
+
+
+def evaluation_report() -> str:
+    policies = {"convoy": 0.3, "my_laboratory.policies.escorting:EscortWithWeightsOfTheSecondRun+alone": 0.98}
+    missions = [structs.replace(ONE, policy=policy, chain=chain) for policy, chain in policies.items()]
+    return ReportPage(missions, {}, "").write()
 
 
 @pytest.fixture(params=["run_report", "size_report"])
@@ -105,6 +119,26 @@ def test_a_phone_shows_the_names_of_rooms_and_needs_no_wider_page(
     page.set_content(report.replace("<details>", "<details open>"))
     assert min(page.evaluate(NAME_HEIGHTS)) > 8.5
     assert page.evaluate("document.documentElement.scrollWidth") == width
+
+
+@pytest.mark.parametrize("width", [320, 390, 1280])
+def test_the_charts_of_an_evaluation_fit_the_screen_and_can_be_read(page: Page, width: int) -> None:
+    page.set_viewport_size({"width": width, "height": 700})
+    page.set_content(evaluation_report())
+    texts = page.locator(".chart text").evaluate_all("all => all.map(text => text.getBoundingClientRect().toJSON())")
+    assert len(texts) > 10
+    assert all(text["left"] >= 0 and text["right"] <= width and text["height"] > 9 for text in texts)
+    assert page.evaluate("document.documentElement.scrollWidth") == width
+
+
+def test_a_report_is_printed_in_its_light_colours(page: Page, run_report: str) -> None:
+    page.set_content(run_report)
+    colours = {}
+    for media, scheme in product(("screen", "print"), ("light", "dark")):
+        page.emulate_media(media=media, color_scheme=scheme)
+        colours[media, scheme] = page.evaluate(COLOURS)
+    assert colours["print", "dark"] == colours["print", "light"]
+    assert colours["screen", "dark"] != colours["screen", "light"]
 
 
 def test_commands_are_set_as_code(report: str) -> None:

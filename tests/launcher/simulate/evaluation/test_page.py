@@ -6,6 +6,7 @@ from bs4 import BeautifulSoup
 from msgspec import structs
 from PIL import Image
 
+from launcher.simulate.evaluation.comparison import list_comparisons
 from launcher.simulate.evaluation.page import ReportPage
 from planning.environment.original_plan import OriginalPlan
 from planning.environment.plan_doubts import PlanDoubt
@@ -30,6 +31,15 @@ def test_each_dot_lies_at_its_share_and_names_stay_text():
     assert name in ticks
     assert curves.title.string == name
     assert "var(--hue0)" in str(dots), "the colours follow a dark theme"
+
+
+def test_the_fast_world_has_no_empty_column_and_says_why_it_explains_no_break():
+    missions = [structs.replace(ONE, world="fast", team="scenario", seed=seed, chain=0.375) for seed in range(2)]
+    page = BeautifulSoup(ReportPage(missions, {}, "", comparisons=list_comparisons(missions)).write(), "html.parser")
+
+    assert [cell.text for cell in page.table("td")] == ["37.5 (37)", "37.5", "37.5"], "no worst above the mean"
+    assert "so no break is explained" in " ".join(page.text.split())
+    assert "3 robots in the scenario" in page.text
 
 
 def test_a_floor_lies_over_its_plan_with_numbered_doubts(tmp_path):
