@@ -27,6 +27,8 @@ controller_server:
       approach_velocity_scaling_dist: 0.3
 velocity_smoother:
   ros__parameters:
+    # By default it repeats a command for 1 s after the controller has died, but the guard allows for 0.55 s.
+    velocity_timeout: 0.2
     # It limits the controller's output, by default to 0.5 m/s. Give your robot's speed_m_s, 0, and turning_rad_s.
     max_velocity: [2.0, 0.0, 2.0]  # those of a Jackal
     min_velocity: [-0.5, 0.0, -2.0]

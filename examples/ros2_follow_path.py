@@ -6,9 +6,13 @@ Run it beside Nav2, in Nav2's namespace. The scenario says `command = "path"` fo
 
 It subscribes to `way` and `way/speed` there. It uses only those fields of FollowPath that every release since Humble
 has.
+
+Nav2 obeys the last message on `speed_limit`, whoever has sent it. So this node listens there too. It sends the lower of
+Sightline's speed and your own limit, and restores yours when the robot stands.
 """
 
 import argparse
+import math
 import signal
 import sys
 import time
@@ -23,11 +27,12 @@ from rclpy.action import ActionClient
 from rclpy.node import Node
 from rclpy.signals import SignalHandlerOptions
 from rclpy.utilities import remove_ros_args
-from std_msgs.msg import Float64
+from std_msgs.msg import Float64, Header
 
 SILENT_S = 0.5  # the robot stops when Sightline has been silent for this long
 RETRY_S = 1.0  # time until a goal that has failed is sent again
-NO_LIMIT = 0.0  # as Nav2 reads a speed limit of zero
+MARK = "sightline"  # the frame of this node's own limits; the controller ignores the frame
+SLOWEST_M_S = 0.2  # the default of full_speed_m_s, slower than a TurtleBot 3
 
 
 class Follower(Node):
@@ -39,6 +44,10 @@ class Follower(Node):
         self.goal_checker = self.declare_parameter("goal_checker_id", "").value
         self.nav2 = ActionClient(self, FollowPath, "follow_path")
         self.limits = self.create_publisher(SpeedLimit, "speed_limit", 1)
+        # Your limit in m/s until one is published. As in Nav2, zero means none.
+        self.own_limit = SpeedLimit(speed_limit=self.declare_parameter("own_limit_m_s", 0.0).value)
+        # The controller's configured speed, to which a limit in percent refers.
+        self.full_speed_m_s = self.declare_parameter("full_speed_m_s", SLOWEST_M_S).value
         self.path = Path()
         self.speed_m_s = None
         self.heard_s = 0.0
@@ -52,13 +61,40 @@ class Follower(Node):
         for topic in topics:
             self.create_subscription(Path, topic, self.hear_path, 1)
             self.create_subscription(Float64, f"{topic}/speed", self.hear_speed, 1)
+        self.create_subscription(SpeedLimit, "speed_limit", self.hear_limit, 20)
         self.create_timer(0.05, self.tick)
 
     def hear_speed(self, speed):
         """Pass the speed on each time: the MPPI controller forgets its limit when it resets."""
         if speed.data > 0.0:
             self.speed_m_s = speed.data
-            self.limits.publish(SpeedLimit(speed_limit=speed.data))
+            self.publish_limit()
+
+    def hear_limit(self, limit):
+        """Answer at once: this limit may have raised Sightline's, or this node may have just overwritten it."""
+        if limit.header.frame_id == MARK:
+            return
+        self.own_limit = limit
+        self.publish_limit()
+        if limit.percentage and self.own_limit_m_s() < math.inf:
+            meaning = f"Limits in percent refer to full_speed_m_s = {self.full_speed_m_s}"
+            self.get_logger().info(f"{meaning}; set that to the controller's configured speed", once=True)
+
+    def own_limit_m_s(self):
+        limit = self.own_limit
+        if limit.speed_limit == 0.0 or (limit.percentage and limit.speed_limit >= 100.0):
+            return math.inf
+        return 0.01 * limit.speed_limit * self.full_speed_m_s if limit.percentage else limit.speed_limit
+
+    def publish_limit(self):
+        """Publish the lower of the two limits, or your own as it came if Sightline has none."""
+        limit = SpeedLimit(header=Header(frame_id=MARK))
+        if self.speed_m_s is None:
+            limit.percentage = self.own_limit.percentage
+            limit.speed_limit = self.own_limit.speed_limit
+        else:
+            limit.speed_limit = min(self.speed_m_s, self.own_limit_m_s())
+        self.limits.publish(limit)
 
     def hear_path(self, path):
         self.heard_s = time.monotonic()
@@ -82,7 +118,7 @@ class Follower(Node):
             self.send()
         elif not (self.path.poses or self.goals) and self.speed_m_s is not None:
             self.speed_m_s = None
-            self.limits.publish(SpeedLimit(speed_limit=NO_LIMIT))
+            self.publish_limit()
 
     def send(self):
         self.number = self.number + 1

@@ -41,14 +41,14 @@ class Base:
         self._odometry = node.publisher(f"{namespace}/odom", "nav_msgs/Odometry")
         self._told = message("geometry_msgs/Twist")
         self._told_s = 0.0
-        self._timeout_s = timeout_s
+        self.timeout_s = timeout_s
 
     def move(self, for_s: float) -> None:
         """Let time pass."""
         if (said := self._commands.take()) is not None:
             self._told = getattr(said, "twist", said)
             self._told_s = self.now_s
-        obeys = self.now_s < self._told_s + self._timeout_s
+        obeys = self.now_s < self._told_s + self.timeout_s
         speed_m_s, turning_rad_s = self.drive(obeys * self._told.linear.x, obeys * self._told.angular.z, for_s)
         self.heading_rad += for_s * turning_rad_s
         self.at += cmath.rect(for_s * speed_m_s, self.heading_rad)

@@ -4,7 +4,8 @@
     python examples/ros2_turtlebot.py office.toml
     sightline run office.toml                               # in a second terminal
 
-It stands at the scenario's first start. Its scanner sees the walls of the scenario's map, and no people.
+It stands at the scenario's first start. Its scanner sees the walls of the scenario's map, and no people. It comes
+with the watchdog that a real one needs.
 """
 
 import argparse
@@ -125,6 +126,7 @@ class TurtleBot:
         self.base.now_s = self._began_s = self._charged_s = now_s
         self.amcl = Amcl(node, "", self.base, 0.5)
         self.lidar = Lidar(node, self.base, walls)
+        self._heartbeats = node.publisher("/cmd_vel/watchdog", "std_msgs/Float64")
         self._battery = node.publisher("/battery_state", "sensor_msgs/BatteryState")
 
     def live(self, for_s: float) -> None:
@@ -132,6 +134,7 @@ class TurtleBot:
         self.base.move(for_s)
         self.lidar.publish()
         self.amcl.publish()
+        self._heartbeats.write(message("std_msgs/Float64", data=self.base.timeout_s))
         if (now_s := self.base.now_s) >= self._charged_s + 0.5:
             self._charged_s = now_s
             percentage = 100.0 - 72.0 * (now_s - self._began_s) / 7200.0

@@ -3,7 +3,8 @@
     python3 ros2_watchdog.py --ros-args -r __ns:=/robot2
 
 It listens on `cmd_vel` beside the base, and publishes a velocity of zero there whenever the topic has been silent for
-`timeout_s`. Commands do not pass through it, so nothing has to be remapped. It needs only rclpy
+`timeout_s`. Commands do not pass through it, so nothing has to be remapped. While it guards the base, it publishes its
+timeout on `cmd_vel/watchdog`, and Sightline drives a TurtleBot 3 or a Go2 only then. It needs only rclpy
 (docs/reference/ros2.md).
 """
 
@@ -15,6 +16,7 @@ from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.executors import ExternalShutdownException
 from rclpy.node import Node
 from rclpy.qos import qos_profile_sensor_data
+from std_msgs.msg import Float64
 
 TYPES = {"geometry_msgs/msg/Twist": Twist, "geometry_msgs/msg/TwistStamped": TwistStamped}
 REPEAT_S = 0.5  # more frequent zeros would look like a joystick that holds the robot
@@ -30,6 +32,9 @@ class Watchdog(Node):
         self.kind = self.listener = self.zeros = None
         self.heard_s = time.monotonic()
         self.moving = False
+        self.is_guarding = False
+        self.heartbeats = self.create_publisher(Float64, f"{self.topic}/watchdog", 1)
+        self.create_timer(0.2, self.beat)
         self.create_timer(0.5, self.find_base)
         self.create_timer(0.02, self.watch)
 
@@ -39,7 +44,8 @@ class Watchdog(Node):
             info for info in self.get_subscriptions_info_by_topic(self.topic) if info.node_name != self.get_name()
         ]
         kinds = {info.topic_type for info in others if not info.node_name.startswith("_ros2cli")} & TYPES.keys()
-        if len(kinds) != 1:
+        self.is_guarding = len(kinds) == 1
+        if not self.is_guarding:
             problem = "nodes subscribe to it with both types" if kinds else "no base subscribes to it"
             self.get_logger().warning(f"{self.topic} may be unguarded: {problem}", throttle_duration_sec=10.0)
         if kinds and self.kind not in kinds:
@@ -50,6 +56,10 @@ class Watchdog(Node):
             self.listener = self.create_subscription(TYPES[self.kind], self.topic, self.hear, qos_profile_sensor_data)
             self.zeros = self.create_publisher(TYPES[self.kind], self.topic, 1)
             self.get_logger().info(f"Guarding {self.topic} ({self.kind}) with a timeout of {self.timeout_s} s")
+
+    def beat(self):
+        if self.is_guarding:
+            self.heartbeats.publish(Float64(data=self.timeout_s))
 
     def hear(self, command):
         self.heard_s, self.moving = time.monotonic(), getattr(command, "twist", command) != Twist()

@@ -151,6 +151,9 @@ class Ros2Options:
     unseen."""
     deceleration_m_s2: float | None = None
     """The deceleration that the robot always reaches. Default: ``acceleration_m_s2``."""
+    needs_watchdog: bool = False
+    """Whether the robot moves only while the watchdog is heard (docs/reference/ros2.md#the-robot-must-stop-by-itself).
+    Default: true for a TurtleBot 3 and a Go2 without ``use_sim_time``, and otherwise false."""
 
     def __post_init__(self) -> None:
         topics = "odometry", "localisation", "command_topic", "scan", "battery", "tf", "pressure", "hazards", "cloud"
@@ -248,7 +251,7 @@ class Ros2Options:
         if not (isinstance(self.battery_empty, int | float) and 0.0 <= self.battery_empty < self.battery_full):
             remedy = f"give a number from 0 to below battery_full = {self.battery_full:g}"
             raise ValueError(f"battery_empty = {self.battery_empty!r} is invalid; {remedy}")
-        for key in ("use_sim_time", "turn_to_localise", "reverses"):
+        for key in ("use_sim_time", "turn_to_localise", "reverses", "needs_watchdog"):
             if not isinstance(value := getattr(self, key), bool):
                 raise ValueError(f"{key} = {value!r} is invalid; write true or false")
         if self.domain is not None and not (type(self.domain) is int and 0 <= self.domain <= LAST_DOMAIN):

@@ -23,6 +23,7 @@ from agents.ros2.ranging.topics import range_topics
 from agents.ros2.scan_topic import ScanTopic
 from agents.ros2.storey_topic import StoreyTopic
 from agents.ros2.transport import open_node
+from agents.ros2.watchdog_heartbeat import WatchdogHeartbeat
 from protocol.messages import Point
 
 DISCOVERY_S: Final = 3.0
@@ -77,6 +78,7 @@ class Ros2Driver(Driver):
         pressure_topic = options.resolve(options.pressure)
         self._pressures = node.subscription(pressure_topic, "sensor_msgs/FluidPressure") if pressure_topic else None
         self._bumpers = Bumpers(node, options.resolve(options.hazards))
+        self._watchdog = WatchdogHeartbeat(node, options)
         self._storeys = StoreyTopic(node, options.resolve("storey"))
 
         self._commands: Commands
@@ -227,10 +229,13 @@ class Ros2Driver(Driver):
                 self._storeys.publish(name, stairs_to)
 
     def blocked(self) -> str:
-        """Return the hazard that the base has detected, or the reason why no node receives the commands; else empty."""
+        """Say that the base has detected a hazard, receives no commands, or lacks its watchdog; else return empty."""
         with self._lock:
-            is_known = not self._ended.is_set() and self._now_s() >= self._discovered_s
-            return self._bumpers.hazard(self._now_s()) or (self._commands.unheard() if is_known else "")
+            now_s = self._now_s()
+            hazard = self._bumpers.hazard(now_s)
+            if hazard or self._ended.is_set() or now_s < self._discovered_s:
+                return hazard
+            return self._commands.unheard() or self._watchdog.fault(now_s)
 
     def bumped(self) -> bool:
         """Whether the bumper, a cliff sensor or a stalled wheel has just stopped the robot."""
@@ -269,7 +274,7 @@ class Ros2Driver(Driver):
 
     def _tick(self, now_s: float, *, is_new: bool = False) -> None:
         """Process the new messages, and publish a command. Without a fresh pose, the command is to stand still."""
-        if (pose := self._listen(now_s)) is None:
+        if (pose := self._listen(now_s)) is None or self._must_stand(now_s):
             self._until_s = 0.0
         elif self._pace > 0.0:  # without /clock a command would never expire, but the robot may move
             if now_s < self._until_s and self._way:
@@ -290,6 +295,7 @@ class Ros2Driver(Driver):
         """Process the messages that have arrived. Return the pose, if there is a fresh one."""
         self._locator.listen(now_s)
         self._bumpers.listen(now_s)
+        self._watchdog.listen(now_s)
         try:
             pose = self._locator.pose(now_s)
         except (LookupError, ValueError):
@@ -299,6 +305,14 @@ class Ros2Driver(Driver):
             self._commands.outlet.listen(place, time.monotonic())  # joysticks and watchdogs keep real time
             self._commands.may_advance = not self._bumpers.hazard(now_s)
         return pose
+
+    def _must_stand(self, now_s: float) -> bool:
+        """Whether the robot lacks its watchdog, or takes paths and has met a hazard.
+
+        A robot that takes velocities may turn or back away from a hazard. A path cannot be limited to that.
+        """
+        is_stopped_by_hazard = isinstance(self._commands, WayCommands) and self._bumpers.hazard(now_s)
+        return bool(is_stopped_by_hazard or self._watchdog.fault(now_s))
 
     def _has_strayed(self) -> bool:
         """Whether the robot has left the spot where it began to turn. Also True if it was not told to turn."""

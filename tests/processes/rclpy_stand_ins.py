@@ -174,6 +174,8 @@ class SmoothedDiffDrive(Base):
 class ControllerServer(Base):
     """FollowPath with two controllers loaded. A new goal aborts the one before; so does an obstacle, once, at 1.6 m."""
 
+    FULL_M_S = 2.0
+
     goal = None
     done = None
     ahead = ()
@@ -186,9 +188,7 @@ class ControllerServer(Base):
         super().__init__(*place)
         self.result = FollowPath.Result()
         self.obstacle = place
-        self.create_subscription(
-            SpeedLimit, "speed_limit", lambda said: setattr(self, "limit_m_s", said.speed_limit), 10
-        )
+        self.create_subscription(SpeedLimit, "speed_limit", self.hear_limit, 10)
         self.server = ActionServer(
             self,
             FollowPath,
@@ -197,6 +197,9 @@ class ControllerServer(Base):
             callback_group=ReentrantCallbackGroup(),
             cancel_callback=lambda _: CancelResponse.ACCEPT,
         )
+
+    def hear_limit(self, limit):
+        self.limit_m_s = 0.01 * limit.speed_limit * self.FULL_M_S if limit.percentage else limit.speed_limit
 
     async def follow(self, goal):
         if self.goal is not None:
@@ -230,7 +233,7 @@ class ControllerServer(Base):
             self.end(self.goal.succeed)
         else:
             self.heading_rad = math.atan2(self.ahead[0][1] - self.y_m, self.ahead[0][0] - self.x_m)
-            return self.limit_m_s or 2.0, 0.0
+            return self.limit_m_s or self.FULL_M_S, 0.0
         return 0.0, 0.0
 
 

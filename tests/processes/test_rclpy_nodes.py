@@ -15,6 +15,8 @@ import pytest
 
 pytest.importorskip("cyclonedds", reason="cyclonedds is not installed")
 
+from agents.ros2.agent.speed_limit import MARK, SPEED_LIMIT
+from agents.ros2.messages import message
 from agents.ros2.node import Ros2Node
 from agents.ros2.options import Ros2Options
 from agents.ros2.ros2_driver import Ros2Driver
@@ -96,6 +98,54 @@ def test_the_watchdog_stops_a_base_that_runs_away(start: Callable[..., Any], kin
     wait_for(lambda: odometry.speed_m_s() == 0.0)
     wait_for(lambda: twists.publish(0.2, 0.0) or odometry.speed_m_s())
     wait_for(lambda: odometry.speed_m_s() == 0.0)
+
+
+def test_a_turtlebot_3_drives_only_while_its_watchdog_lives(start: Callable[..., Any]) -> None:
+    start(STAND_INS, "turtlebot3")
+    odometry = Odometry()
+
+    with contextlib.closing(Ros2Driver("robot2", needs_watchdog=True)) as robot:
+
+        def is_refused() -> bool:
+            with contextlib.suppress(LookupError):
+                robot.drive([(50.0, 0.0)], 0.2, 60.0)
+            return odometry.speed_m_s() == 0.0 and "no watchdog guards /robot2/cmd_vel" in robot.blocked()
+
+        wait_for(is_refused)
+        assert odometry.x_m == 0.0
+
+        watchdog = start(ROOT / "examples" / "ros2_watchdog.py")
+        odometry.drive_beyond(robot, 0.1, 0.2)
+        watchdog.kill()
+        wait_for(is_refused)
+
+
+def test_the_follower_sends_the_lower_limit_and_restores_the_users(start: Callable[..., Any]) -> None:
+    start(STAND_INS, "controller_server")
+    start(ROOT / "examples" / "ros2_follow_path.py", "--ros-args", "-p", "full_speed_m_s:=2.0")
+    odometry = Odometry()
+    node = Ros2Node()
+    speed_filter = node.publisher("/robot2/speed_limit", SPEED_LIMIT)
+    limits = node.subscription("/robot2/speed_limit", SPEED_LIMIT)
+
+    def is_sent(percentage: bool, speed_limit: float) -> bool:
+        limit = wait_for(limits.take)
+        return (limit.header.frame_id, limit.percentage, limit.speed_limit) == (MARK, percentage, speed_limit)
+
+    def enter_zone(percentage: bool, speed_limit: float, expected_m_s: float) -> None:
+        zone = message(SPEED_LIMIT, percentage=percentage, speed_limit=speed_limit)
+        wait_for(lambda: speed_filter.write(zone) or time.sleep(0.1) or is_sent(False, expected_m_s))
+        for _ in range(3):  # the filter publishes only changes, and Sightline repeats its speed
+            wait_for(lambda: is_sent(False, expected_m_s))
+        wait_for(lambda: odometry.speed_m_s() == expected_m_s)
+
+    with contextlib.closing(Ros2Driver("robot2", command="path")) as robot:
+        odometry.drive_beyond(robot, 0.1, 0.7)
+        enter_zone(False, 0.3, expected_m_s=0.3)
+        enter_zone(False, 1.5, expected_m_s=0.7)
+        enter_zone(True, 25.0, expected_m_s=0.5)
+        robot.stop()
+        wait_for(lambda: is_sent(True, 25.0))
 
 
 def test_the_follower_keeps_the_speed_survives_an_abort_and_leaves_no_goal(start: Callable[..., Any]) -> None:

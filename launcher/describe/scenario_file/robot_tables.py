@@ -352,6 +352,8 @@ def drivers_of(robots: Robots, own: Mapping[str, OwnTable]) -> dict[str, tuple[s
             stock.pop("cloud", None)
         if "acceleration_m_s2" in options:  # this option alone also states the deceleration
             stock.pop("deceleration_m_s2", None)
+        if one.profile is not None and PROFILES[one.profile].timeout_s is None and not options.get("use_sim_time"):
+            stock["needs_watchdog"] = True
         drivers[robot] = driver, stock | options
     return drivers
 

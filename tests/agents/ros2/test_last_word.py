@@ -32,7 +32,7 @@ class Bench:
         self.driver.begin(2.0, 3.0)
         self.domain = self.driver.domain
         self.base = self.driver.robot.base
-        self.base._timeout_s = math.inf
+        self.base.timeout_s = math.inf
         self.driver.robot.lidar.publish = lambda: None
         self.to_base = self.domain.publisher("/cmd_vel", TWIST_STAMPED)
         self.run(2.0)
@@ -150,6 +150,25 @@ def test_what_the_base_feels_once_keeps_it_from_driving_on_for_a_second(bench, t
     assert bench.run(0.6, 0.2) == (0.0 if said else 0.2, False)
     bench.run(0.6, 0.2)
     assert (bench.run(1.0, 0.2), bench.driver.blocked()) == ((0.2, False), "")
+
+
+@pytest.mark.parametrize("detection", [1, 2, 3, 4])
+def test_a_robot_that_takes_paths_gets_none_while_a_hazard_lasts(detection):
+    with virtual_time():
+        bench = Bench(command="path")
+        paths = bench.domain.subscription("/way", "nav_msgs/Path")
+        reports = bench.domain.publisher("/hazard_detection", HAZARDS)
+
+        def has_path_after(for_s):
+            for _ in range(round(for_s / 0.05)):
+                bench.driver.drive([(9.0, 3.0)], 0.2, 0.13)
+                bench.now_s += 0.05
+                bench.driver.advance(bench.now_s)
+            return bool(paths.take().poses)
+
+        assert has_path_after(0.5)
+        reports.write(message(HAZARDS, detections=[{"type": detection}]))
+        assert [has_path_after(for_s) for for_s in (0.05, 0.9, 0.2)] == [False, False, True]
 
 
 def test_hazards_travel_as_another_library_has_them():

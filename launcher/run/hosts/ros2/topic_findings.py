@@ -14,6 +14,7 @@ from agents.ros2.graph import Endpoint
 from agents.ros2.locating.locator import ESTIMATE
 from agents.ros2.ranging.topics import range_topics
 from agents.ros2.twists import TWIST, TWIST_STAMPED
+from agents.ros2.watchdog_heartbeat import describe_missing_watchdog, heartbeat_topics
 from launcher.run.hosts.finding import Finding
 from launcher.run.hosts.ros2.follower import call_follower
 from launcher.run.hosts.ros2.survey import BATTERY, ODOMETRY, SCAN, RobotSetup, RobotSurvey, Traffic, listed, wrong
@@ -72,7 +73,7 @@ def judge_inputs(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
 
 
 def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
-    """Check that a node subscribes to the commands, and report other nodes that publish commands."""
+    """Check the subscribers of the commands and the watchdog, and report other nodes that publish commands."""
     options = setup.options
     name = setup.options.name
     topic = setup.options.commands_to
@@ -94,6 +95,9 @@ def judge_commands(setup: RobotSetup, survey: RobotSurvey) -> Iterator[Finding]:
         yield Finding(name, fault, "make that subscription volatile")
     else:
         yield Finding(name, f"{topic} is subscribed as {listed({one.kind for one in fitting})}")
+
+    if options.needs_watchdog and not any(map(survey.publishers, heartbeat_topics(options))):
+        yield wrong(name, f"would not drive, because {describe_missing_watchdog(options)}")
 
     is_monitored = bool(survey.subscriptions(options.monitored_at))
     if is_monitored:

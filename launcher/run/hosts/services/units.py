@@ -172,7 +172,7 @@ def _equip_robot(folder: Path, preparation: Preparation, options: Ros2Options) -
         if options.zenoh_router:
             commands["sightline-router"] = "ros2 run rmw_zenoh_cpp rmw_zenohd"
 
-    if profile is None or profile.timeout_s is None:
+    if profile is None or profile.timeout_s is None or options.needs_watchdog:
         shutil.copyfile(EXAMPLES / "ros2_watchdog.py", folder / "ros2_watchdog.py")
         arguments = f"-p timeout_s:={options.command_timeout_s:.2f} -r __ns:={options.prefix or '/'}"
         commands["sightline-watchdog"] = f"/usr/bin/python3 {_THERE}/ros2_watchdog.py --ros-args {arguments}"

@@ -7,6 +7,7 @@ import yaml
 from agents.hardware.profiles import PROFILES
 from agents.robot.perception.stray_check import StrayCheck
 from agents.robot.steering.handed_path import HandedPath
+from launcher.describe.scenario_file.robot_limits import PATH_CANCEL_S
 from planning.guard.limits import CRAWL_M_S
 from planning.space import ONE_FLOOR
 from tests.agents.robot.steering.pure_pursuit import SETTINGS, PurePursuit
@@ -74,3 +75,8 @@ def test_the_manuals_smoother_lets_a_jackal_brake_as_the_guard_assumes():
     jackal = PROFILES["jackal"]
     assert smoother["max_accel"] == [jackal.acceleration_m_s2, 0.0, jackal.turning_rad_s2]
     assert smoother["max_decel"] == [-jackal.deceleration_m_s2, 0.0, -jackal.turning_rad_s2]
+
+
+def test_the_manuals_smoother_keeps_a_command_no_longer_than_the_guard_assumes():
+    smoother = yaml.safe_load(SETTINGS.read_text(encoding="utf-8"))["velocity_smoother"]["ros__parameters"]
+    assert smoother["velocity_timeout"] <= PATH_CANCEL_S

@@ -65,6 +65,7 @@ class StockRobot:
         self._floor = floor
         self._late_s = scanner_late_s
         self._scans = node.publisher(f"{namespace}/scan", "sensor_msgs/LaserScan")
+        self._watchdog = node.publisher(f"{namespace}/cmd_vel/watchdog", "std_msgs/Float64")
         self._batteries = node.publisher(f"{namespace}/battery_state", "sensor_msgs/BatteryState")
         self._ranges = node.publisher(f"{namespace}/uwb", RANGE)  # within one process, DDS wants the same fields
         self._maps = node.publisher(f"{namespace}/map", "nav_msgs/OccupancyGrid", latched=True)

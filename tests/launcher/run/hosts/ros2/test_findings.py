@@ -129,6 +129,7 @@ FAULTS: list[tuple[dict[str, Any], str]] = [
         "note ... no new range to agent",
     ),
     ({"options": {"hazards": "hazard_detection"}}, "note no node publishes /hazard_detection ... republisher.yaml"),
+    ({"options": {"needs_watchdog": True}}, "wrong would not drive, because no watchdog guards ... ros2_watchdog.py"),
     ({"without": "/cmd_vel"}, "wrong no node subscribes to /cmd_vel: start the robot's base"),
     ({"options": {"command_topic": "cmd"}}, "wrong ... set the option command_topic to /cmd_vel"),
     ({"options": {"command": "twist"}}, "wrong /cmd_vel is subscribed as geometry_msgs/TwistStamped, not ... remove"),
