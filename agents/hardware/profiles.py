@@ -7,15 +7,16 @@ turtlebot3    The Burger. Speed and turning: the limits of its wheels, which are
               0 to 100: ``turtlebot3_node/src/sensors/battery_state.cpp``. The robot switches its motors off at 11.0 V,
               which is 28 %: ROBOTIS-GIT/OpenCR, ``turtlebot3_diagnosis.cpp``. Scanner: the LDS-01 in
               ROBOTIS-GIT/turtlebot3_simulations, ``turtlebot3_gazebo/models/turtlebot3_burger/model.sdf``.
-turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml``. Speed with the cliff sensors
-              on, turning and braking: the values of its base, the Create 3, in iRobotEducation/create3_sim,
-              ``irobot_create_common/irobot_create_control/config/control.yaml``. That base reverses 0.15 m at most,
-              and then refuses the whole command. That rule, the base's timeout and its limit for each wheel are in
-              ``irobot_create_nodes/src/motion_control_node.cpp`` of the same repository. Scanner: the reach and the
-              field in ``turtlebot4_description/urdf/sensors/rplidar.urdf.xacro``, and the 0.135 s between the scans of
-              a real robot in ethanckim/MTE544_student, ``laser_content_spiral.csv``.
+turtlebot4    Radius: turtlebot/turtlebot4, ``turtlebot4_navigation/config/nav2.yaml`` on the branch humble. Speed with
+              the cliff sensors on, turning and braking: the values of its base, the Create 3, in
+              iRobotEducation/create3_sim, ``irobot_create_common/irobot_create_control/config/control.yaml``. That base
+              reverses 0.15 m at most, and then refuses the whole command. That rule, the base's timeout and its limit
+              for each wheel are in ``irobot_create_nodes/src/motion_control_node.cpp`` of the same repository.
+              Scanner: the reach and the field in ``turtlebot4_description/urdf/sensors/rplidar.urdf.xacro``, and the
+              0.135 s between the scans of a real robot in ethanckim/MTE544_student, ``laser_content_spiral.csv``.
 jackal        Footprint (0.508 m by 0.432 m), and topics of odometry and scan: clearpathrobotics/clearpath_nav2_demos,
-              ``config/j100/nav2.yaml``. Speed and both accelerations: clearpath_common 2.9 (Jazzy),
+              ``config/j100/nav2.yaml`` on the branch humble. The footprint on the branch jazzy is smaller than the
+              robot. Speed and both accelerations: clearpath_common 2.9 (Jazzy),
               ``clearpath_control/config/j100/control/diff_4wd.yaml``. That file has no limit for a single wheel.
               Braking: three quarters of its 4 m/s². The file limits the wheels' commands, and a loaded robot on a
               smooth floor may brake less. Turning: half of its 4 rad/s. At the full rate, the robot would leave its

@@ -1,4 +1,4 @@
-"""Reads the key ``footprint`` of a table of robots, and derives ``radius_m`` from it."""
+"""Reads the key ``footprint`` of a table of robots, derives ``radius_m`` from it, and checks both by the profile."""
 
 from __future__ import annotations
 
@@ -8,6 +8,7 @@ from typing import Any, Final
 
 import msgspec
 
+from agents.hardware.profiles import RobotProfile
 from planning.footprint import Footprint, enclosing_radius_m
 
 LEAST_M: Final = 0.01
@@ -18,6 +19,9 @@ MOST_M: Final = 5.0
 
 MOST_CORNERS: Final = 1000
 """Greatest number of corners. The time to check an outline can grow with the square of this number."""
+
+ROUNDING_M: Final = 0.002
+"""A stated size may be this much below the profile's, because makers round their figures."""
 
 _CORNER: Final = re.compile(r"\[([^\[\]]*)\]")
 
@@ -46,6 +50,32 @@ def with_footprint(table: Any, name: str) -> Any:
             f"{name}.radius_m is {stated_m:g}, and the footprint reaches {radius_m:g} m; remove radius_m"
         )
     return {"radius_m": radius_m} | table | {"footprint": corners}
+
+
+def find_size_fault(table: str, footprint: Footprint, radius_m: float, profile: RobotProfile) -> str:
+    """Say that a table's footprint, or else its disc, does not cover the robot of its profile; empty if it does.
+
+    For a robot with legs, the size at rest is enough.
+    """
+    outline = profile.standing_footprint or profile.footprint
+    least_radius_m = enclosing_radius_m(outline) if outline else profile.radius_m
+    remedy = "so the robot could touch walls and people; remove that key, or describe a smaller robot without a profile"
+
+    if not footprint:
+        if radius_m >= least_radius_m - ROUNDING_M:
+            return ""
+        return f"{table}.radius_m is {radius_m:g}, and a {profile.model} sweeps {least_radius_m:g} m, {remedy}"
+
+    if footprint == profile.footprint:
+        return ""
+    import shapely  # imported late, so that commands that only print do not load it
+
+    body = shapely.Polygon(outline) if outline else shapely.Point(0.0, 0.0).buffer(least_radius_m)
+    if shapely.Polygon(footprint).covers(body.buffer(-ROUNDING_M)):
+        return ""
+    back_m, right_m, front_m, left_m = body.bounds
+    size = f"{front_m - back_m:.3f} m long and {left_m - right_m:.3f} m wide"
+    return f"{table}.footprint does not cover a {profile.model}, which is {size}, {remedy}"
 
 
 def _read_corners(given: object, key: str) -> Footprint:

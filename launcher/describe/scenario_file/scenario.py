@@ -22,10 +22,11 @@ import maps
 from agents.core.naming import Naming
 from agents.core.plug_ins import FORESIGHT
 from agents.core.wheel_limits import OFF_M
+from agents.hardware.profiles import PROFILES
 from agents.mission import GeographicAnchor, Remark, margin_of
 from launcher.describe.scenario_file.channels_table import find_channels_fault
 from launcher.describe.scenario_file.fault_timetable import Duration, Fault, FaultyTimetable, timetable_of
-from launcher.describe.scenario_file.footprint_key import BadFootprint, with_footprint
+from launcher.describe.scenario_file.footprint_key import BadFootprint, find_size_fault, with_footprint
 from launcher.describe.scenario_file.network_table import Network, misplaced
 from launcher.describe.scenario_file.north import find_north_fault, with_north
 from launcher.describe.scenario_file.person_tables import Agent as Agent
@@ -501,6 +502,8 @@ def find_contradiction(scenario: Scenario) -> str:
         return fault
     if fault := find_robots_fault(robots, scenario.own, scenario.tracking_error_m) or _find_own_robot_fault(scenario):
         return fault
+    if fault := _find_size_fault(scenario):
+        return fault
 
     has_scanner = robots.scanner or any(one.scanner for one in scenario.own.values())
     usual = msgspec.structs.replace(robots, body=scenario.body, scanner=has_scanner)
@@ -569,6 +572,18 @@ def _beyond_stages(scenario: Scenario) -> str:
         "world.bystanders": world.bystanders,
     }
     return next((what for what, value in has.items() if value), "")
+
+
+def _find_size_fault(scenario: Scenario) -> str:
+    """Say which table makes a robot smaller than its profile; empty if none does."""
+    for name, alike in scenario.by_robot.items():
+        robots = alike.robots
+        if robots.profile is None:
+            continue
+        table = "robots" if scenario.own.get(name, OwnTable()).radius_m is None else f"robots.{name}"
+        if fault := find_size_fault(table, robots.footprint, robots.radius_m, PROFILES[robots.profile]):
+            return fault
+    return ""
 
 
 def _find_own_robot_fault(scenario: Scenario) -> str:

@@ -19,6 +19,9 @@ from tests.places import ROOT
 
 CORNERS = "[ [0.4, 0.3], [-0.4, 0.3], [-0.4, -0.3], [0.4, -0.3] ]"
 
+JAZZY_JACKAL = "[[0.18, 0.15], [-0.18, 0.15], [-0.18, -0.15], [0.18, -0.15]]"
+"""The size that clearpath_nav2_demos gives a Jackal on Jazzy."""
+
 
 def test_a_robots_keys_go_before_its_profile_and_that_before_the_teams() -> None:
     scenario = read(
@@ -58,11 +61,31 @@ def test_a_profile_fits_robots_with_and_without_drivers() -> None:
         ("footprint = [[1, 1], [-1, -1], [-1, 1], [1, -1]]", "crosses itself"),
         ("footprint = [[0, 0], [1, 0], [1, 1], [0, 1]]", "does not surround [0, 0]"),
         (f"footprint = {CORNERS}\nradius_m = 0.3", "the footprint reaches 0.5 m; remove radius_m"),
+        ('profile = "jackal"\nradius_m = 0.2', "robots.radius_m is 0.2, and a Clearpath Jackal sweeps 0.334 m"),
+        ('profile = "turtlebot4"\nrobot2.radius_m = 0.17', "robots.robot2.radius_m is 0.17, and a TurtleBot 4"),
+        ('profile = "go2"\nradius_m = 0.35', "a Unitree Go2 sweeps 0.383 m"),
+        (f'profile = "jackal"\nfootprint = {JAZZY_JACKAL}', "which is 0.508 m long and 0.432 m wide"),
+        (f'robot3 = {{ profile = "turtlebot4", footprint = {JAZZY_JACKAL} }}', "robots.robot3.footprint does not"),
+        ('profile = "jackal"\nfootprint = [[0.7, 0.3], [-0.1, 0.3], [-0.1, -0.3], [0.7, -0.3]]', "does not cover"),
     ],
 )
 def test_faults_are_named(robots: str, said: str) -> None:
     with pytest.raises(ScenarioFault, match=re.escape(said)):
         read(robots)
+
+
+@pytest.mark.parametrize(
+    ("keys", "radius_m"),
+    [
+        ('profile = "jackal"\nfootprint = [[0.254, 0.215], [-0.254, 0.215], [-0.254, -0.215], [0.254, -0.215]]', 0.333),
+        ('profile = "go2"\nfootprint = [[0.35, 0.155], [-0.35, 0.155], [-0.35, -0.155], [0.35, -0.155]]', 0.383),
+        (f'profile = "turtlebot4"\nfootprint = {CORNERS}', 0.5),
+        ('radius_m = 0.1\nrobot1.profile = "jackal"', 0.334),
+    ],
+    ids=["data sheet", "at rest", "with a payload", "beside smaller robots"],
+)
+def test_a_size_that_covers_the_profiles_robot_is_taken(keys: str, radius_m: float) -> None:
+    assert read(keys).by_robot["robot1"].robots.radius_m == pytest.approx(radius_m, abs=0.001)
 
 
 def test_robots_pass_the_doors_that_the_manual_names_and_no_narrower_ones() -> None:
@@ -105,7 +128,7 @@ class PathDriver:
         (f'robot2.footprint = "{CORNERS}"', [0.4, 0.6]),
         (f'footprint = {CORNERS}\nbody = "disc"', [1.0, 1.0]),
         (f'footprint = {CORNERS}\n[planning]\nmotion = "stages"', [1.0, 1.0]),
-        ('profile = "jackal"\nrobot2.radius_m = 0.3', [0.432, 0.6]),
+        ('profile = "jackal"\nrobot2.radius_m = 0.35', [0.432, 0.7]),
         ('profile = "jackal"\ndriver = "zenoh"', [0.668, 0.668]),
         ('profile = "jackal"\ndriver = "ros2"\nrobot2.options.command = "path"', [0.432, 0.668]),
     ],
