@@ -36,7 +36,6 @@ def install(tmp_path, monkeypatch):
     (tmp_path / "bin").mkdir()
     (tmp_path / "bridge.yaml").write_text(json.dumps(ENTRIES))
     monkeypatch.setenv(INSTALLATION, str(tmp_path))
-    monkeypatch.setenv("ROS_DOMAIN_ID", str(DOMAIN))
     monkeypatch.delenv("CYCLONEDDS_URI", raising=False)
     return write
 
@@ -76,7 +75,7 @@ def test_a_domain_with_a_robot_of_the_same_name_is_refused(install, tmp_path, mo
     (tmp_path / "bridge.yaml").write_text(json.dumps(ENTRIES[1:]))
     _robot = Ros2Node(DOMAIN).subscription("/rover/cmd_vel", "geometry_msgs/Twist")
     with pytest.raises(ScenarioFault, match=f"another node uses /rover/cmd_vel in ROS domain {DOMAIN}"):
-        run_headless(tmp_path, None, pytest.fail)
+        run_headless(tmp_path, DOMAIN, None, pytest.fail)
 
 
 @pytest.mark.long
@@ -86,7 +85,7 @@ def test_gazebo_and_its_children_end_with_the_command(install, tmp_path, number)
     os.mkfifo(tmp_path / "alive")
     install("gz-sim-main", "trap '' TERM IO; exec >alive; (echo started; sleep 300; echo survived) & wait")
     install("python", "cat")
-    code = f"from {run_headless.__module__} import *; run_headless(Path({str(tmp_path)!r}), None, print)"
+    code = f"from {run_headless.__module__} import *; run_headless(Path({str(tmp_path)!r}), {DOMAIN}, None, print)"
     with subprocess.Popen([sys.executable, "-c", code], cwd=ROOT) as command, (tmp_path / "alive").open() as alive:
         first = alive.readline()
         command.send_signal(number)

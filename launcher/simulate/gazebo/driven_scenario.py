@@ -30,8 +30,8 @@ _HARDWARE: Final = ("driver", "options", "sensors", "device")
 _BUILT_IN_BODY: Final = ("body", "slip", "pose_noise_m", "pose_jump_m")
 
 
-def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
-    """Return the tables of a valid scenario with drivers for Gazebo, and the keys that were removed."""
+def with_drivers(given: Table, scenario: Scenario, domain: int) -> tuple[Table, list[str]]:
+    """Return the tables of a valid scenario with drivers for Gazebo in a ROS domain, and the removed keys."""
     raw = deepcopy(given) | {"name": scenario.name}
     robots = raw["robots"]
     drivers = drivers_of(scenario.robots, scenario.own)
@@ -40,10 +40,10 @@ def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
     for place, table in {"base": raw["base"], **_persons(raw)}.items():
         removed += _remove(table, f"{place}.", *_HARDWARE)
         if "pose_driver" in table:
-            removed += _read_from_gazebo(table, place)
+            removed += _read_from_gazebo(table, place, domain)
 
     removed += _remove(robots, "robots.", *_HARDWARE, *_BUILT_IN_BODY)
-    robots |= {"scanner": robots.get("scanner", True), "driver": "ros2", "options": dict(OPTIONS)}
+    robots |= {"scanner": robots.get("scanner", True), "driver": "ros2", "options": OPTIONS | {"domain": domain}}
 
     for name, one in scenario.by_robot.items():
         own = robots.setdefault(name, {})
@@ -57,12 +57,13 @@ def with_drivers(given: Table, scenario: Scenario) -> tuple[Table, list[str]]:
     return raw, removed
 
 
-def _read_from_gazebo(agent: Table, place: str) -> list[str]:
+def _read_from_gazebo(agent: Table, place: str, domain: int) -> list[str]:
     """Change the table of an agent that is a real robot, so that its pose comes from Gazebo.
 
     Return the removed keys.
     """
-    own = {"namespace": place.rpartition(".")[2], "use_sim_time": True, "scan": ""}  # Gazebo gives the true pose
+    # Gazebo gives the true pose, so the agent needs no scans.
+    own = {"namespace": place.rpartition(".")[2], "use_sim_time": True, "scan": "", "domain": domain}
     if agent["pose_driver"] in ROS_2_POSE:
         options = agent.get("pose_options", {})
         others = [key for key in options if key not in OWN_TOPICS and options[key] != own.get(key)]

@@ -9,11 +9,12 @@ from pathlib import Path
 from agents.simulated.puppets import Puppets
 from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
+from launcher.describe.scenario_file.robot_tables import drivers_of
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, parse_scenario
 from launcher.describe.scenario_file.toml_file import read_toml
 from launcher.describe.scenario_file.toml_writing import toml_text
 from launcher.simulate.gazebo.driven_scenario import moved, with_drivers
-from launcher.simulate.gazebo.ros_files import BRIDGE, LAUNCH_TEXT, LAYOUT, WORLD, bridge_text, layout_text
+from launcher.simulate.gazebo.ros_files import BRIDGE, LAYOUT, WORLD, bridge_text, launch_text, layout_text
 from launcher.simulate.gazebo.world import world_text
 from planning.environment import Environment
 
@@ -21,20 +22,21 @@ SCENARIO = "scenario.toml"
 LAUNCH = "gazebo.launch.py"
 
 
-def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[str]:
+def export(file: Path, folder: Path, domain: int, announce: Callable[[str], None]) -> list[str]:
     """Write the files for a scenario into a folder, and return their names.
 
-    ``announce`` is told how the mission in Gazebo differs from the scenario.
+    The launch file and the drivers use the ROS domain ``domain``. ``announce`` is told how the mission in Gazebo
+    differs from the scenario.
 
     Raises:
         ScenarioFault: the scenario cannot run in Gazebo, or a file exists with other content. Nothing is written then.
         OSError: the folder cannot be written.
     """
     scenario, ground = read_with_map(file)
-    for refusal in _refusals(scenario, ground.environment):
+    for refusal in _refusals(scenario, ground.environment, domain):
         raise ScenarioFault(f"{file}: {refusal}")
 
-    raw, removed = with_drivers(read_toml(file, ScenarioFault), scenario)
+    raw, removed = with_drivers(read_toml(file, ScenarioFault), scenario, domain)
     try:
         ready = prepare(file, announce, (parse_scenario(toml_text(raw), file), ground))
     except ScenarioFault as problem:
@@ -46,7 +48,7 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
         WORLD: world_text(mission, truth),
         BRIDGE: bridge_text(mission, Puppets(mission, truth).joints(0.0)),
         LAYOUT: layout_text(mission, truth.floor),
-        LAUNCH: LAUNCH_TEXT,
+        LAUNCH: launch_text(domain),
         SCENARIO: toml_text(moved(raw, file.parent, folder)),
     }
     _write(folder, texts)
@@ -67,7 +69,12 @@ def export(file: Path, folder: Path, announce: Callable[[str], None]) -> list[st
     return [*texts]
 
 
-def _refusals(scenario: Scenario, floor: Environment) -> Iterator[str]:
+def _refusals(scenario: Scenario, floor: Environment, domain: int) -> Iterator[str]:
+    by_name = {name: options for name, (_, options) in drivers_of(scenario.robots, scenario.own).items()}
+    by_name |= {name: person.pose_options for name, person in scenario.persons.items()}
+    for name, options in by_name.items():
+        if options.get("domain") == domain and not options.get("use_sim_time"):
+            yield f"{name} is in ROS domain {domain}, so it could obey the commands for Gazebo; give another --domain"
     if floor.building is not None:
         yield "the map is a building, and the world for Gazebo has one floor; write a scenario for one storey"
     for table, person in scenario.person_tables.items():

@@ -15,7 +15,7 @@ from typing import Final
 import yaml
 
 from agents.ros2.dds_settings import OWN_FILE
-from agents.ros2.middleware import NoRosDomain, domain_number
+from agents.ros2.middleware import NoRosDomain
 from agents.ros2.node import Ros2Node
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.gazebo.bridge import Bridge
@@ -28,8 +28,8 @@ DISCOVERY_S: Final = 1.5
 """Time within which the other ROS nodes of this machine are discovered."""
 
 
-def run_headless(folder: Path, duration_s: float | None, announce: Callable[[str], None]) -> int:
-    """Run the mission that was exported into a folder. It prints and records as any live run does.
+def run_headless(folder: Path, domain: int, duration_s: float | None, announce: Callable[[str], None]) -> int:
+    """Run the mission that was exported into a folder for a ROS domain. It prints and records as any live run.
 
     Returns:
         The exit status of ``sightline run``. If the run succeeded but a robot has touched anything, the status is 1.
@@ -43,7 +43,7 @@ def run_headless(folder: Path, duration_s: float | None, announce: Callable[[str
     robots = [topic.split("/")[1] for topic in topics if topic.endswith("/cmd_vel")]
 
     _on_signals(signal.default_int_handler)
-    node = _join_free_domain(topics)
+    node = _join_free_domain(domain, topics)
 
     with Programs(folder) as programs:
         announce(f"Starting Gazebo without a screen; its log is {folder / 'gazebo.log'}.")
@@ -66,21 +66,21 @@ def _on_signals(handler: Callable[..., object]) -> None:
         signal.signal(number, handler)
 
 
-def _join_free_domain(topics: Collection[str]) -> Ros2Node:
+def _join_free_domain(domain: int, topics: Collection[str]) -> Ros2Node:
     """Join the ROS domain, unless a robot or another simulator already uses these topics.
 
     Viewers may subscribe to them.
     """
     os.environ.pop(OWN_FILE, None)  # that file may send the team's commands to real robots
     try:
-        node = Ros2Node(name="sightline_gazebo")
+        node = Ros2Node(domain, name="sightline_gazebo")
     except NoRosDomain as problem:
         raise ScenarioFault(str(problem)) from problem
     time.sleep(DISCOVERY_S)
     for other in node.endpoints():
         if other.topic in topics and (other.publishes or other.topic.endswith("/cmd_vel")):
             raise ScenarioFault(
-                f"another node uses {other.topic} in ROS domain {domain_number(None)}; set another ROS_DOMAIN_ID"
+                f"another node uses {other.topic} in ROS domain {domain}; export again with another --domain"
             )
     return node
 

@@ -7,6 +7,7 @@ Keys and arguments are those of gazebosim/ros_gz: ``ros_gz_bridge/src/bridge_con
 from __future__ import annotations
 
 from collections.abc import Iterable
+from string import Template
 from typing import Any, Final
 
 import yaml
@@ -20,7 +21,7 @@ WORLD = "world.sdf"
 BRIDGE = "bridge.yaml"
 LAYOUT = "sightline.rviz"
 
-LAUNCH_TEXT: Final = f'''\
+_LAUNCH_TEXT: Final = Template(f'''\
 """Starts Gazebo, ros_gz_bridge and RViz with the files of this folder. With rviz:=false, RViz is left out."""
 
 import shlex
@@ -28,7 +29,7 @@ from pathlib import Path
 
 from ament_index_python.packages import get_package_share_directory
 from launch import LaunchDescription
-from launch.actions import DeclareLaunchArgument, IncludeLaunchDescription
+from launch.actions import DeclareLaunchArgument, IncludeLaunchDescription, SetEnvironmentVariable
 from launch.conditions import IfCondition
 from launch.launch_description_sources import PythonLaunchDescriptionSource
 from launch.substitutions import LaunchConfiguration
@@ -57,8 +58,14 @@ def generate_launch_description():
         parameters=[{{"use_sim_time": True}}],
         condition=IfCondition(LaunchConfiguration("rviz")),
     )
-    return LaunchDescription([DeclareLaunchArgument("rviz", default_value="true"), gazebo, bridge, rviz])
-'''
+    domain = SetEnvironmentVariable("ROS_DOMAIN_ID", "$domain")  # that of the drivers in scenario.toml
+    return LaunchDescription([domain, DeclareLaunchArgument("rviz", default_value="true"), gazebo, bridge, rviz])
+''')
+
+
+def launch_text(domain: int) -> str:
+    """The launch file. It starts its nodes in this ROS domain, whatever the terminal's is."""
+    return _LAUNCH_TEXT.substitute(domain=domain)
 
 
 def bridge_text(mission: Mission, joints: Iterable[str]) -> str:

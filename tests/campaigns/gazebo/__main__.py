@@ -53,7 +53,7 @@ def export_with_seed(file, agent, seed, folder):
     if is_navigated(agent):
         raw["agent"] = with_pose_driver(raw["agent"])
     (folder / "built_in.toml").write_text(toml_text(raw), encoding="utf-8")
-    export(folder / "built_in.toml", folder, print)
+    export(folder / "built_in.toml", folder, 0, print)  # the campaign has a network of its own
 
 
 def measure_runs(given):

@@ -38,10 +38,11 @@ things = [{ box = [1, 4, 2, 5] }, { box = [6, 4, 7, 5], from_s = 5, until_s = 9,
 """
 
 
-def export(home, text=SCENARIO):
+def export(home, text=SCENARIO, *options):
     (home / "floor.json").write_text(json.dumps(FLOOR))
     (home / "mine.toml").write_text(text)
-    return CliRunner().invoke(app, ["gazebo", str(home / "mine.toml"), str(home / "out")], catch_exceptions=False)
+    words = ["gazebo", str(home / "mine.toml"), str(home / "out"), *options]
+    return CliRunner().invoke(app, words, catch_exceptions=False)
 
 
 @pytest.fixture(scope="module")
@@ -105,7 +106,7 @@ def test_the_bridge_joins_the_topics_of_the_world_to_those_of_the_drivers(out):
         options = Ros2Options(name, **out.ready.mission.drivers[name].options)
         topics = options.commands_to, options.resolve(options.odometry), options.resolve(options.scan)
         assert [directions[topic] for topic in topics] == ["ROS_TO_GZ", "GZ_TO_ROS", "GZ_TO_ROS"]
-        assert (options.use_sim_time, options.domain) == (True, None)
+        assert (options.use_sim_time, options.domain) == (True, 221)
     assert "without your base.sensors, robots.robot2.driver, robots.robot2.options" in out.said
 
 
@@ -161,7 +162,8 @@ def test_a_real_robot_as_the_agent_gets_wheels_and_keeps_the_topics_of_its_advic
     bridged = {entry["gz_topic_name"] for entry in yaml.safe_load((tmp_path / "out/bridge.yaml").read_text())}
     assert {one for one in bridged if "agent" in one} == {f"/agent/{one}" for one in ("cmd_vel", "odom", "tf", "scan")}
     mission = prepare(tmp_path / "out/scenario.toml", lambda _: None).mission
-    assert mission.drivers["agent"].options == {"lock": "hold", "namespace": "agent", "use_sim_time": True, "scan": ""}
+    in_gazebo = {"namespace": "agent", "use_sim_time": True, "scan": "", "domain": 221}
+    assert mission.drivers["agent"].options == {"lock": "hold", **in_gazebo}
     assert simulator_domain(mission) is not None, "the team follows Gazebo's clock"
 
 
@@ -173,8 +175,22 @@ def test_a_simulated_robot_as_the_agent_has_a_hull_and_no_legs(tmp_path):
     assert {one for one in bridged if "agent" in one} == {one.text for one in model.iter("topic")}
 
 
-def test_the_user_is_told_of_real_robots_and_of_added_scanners(out, tmp_path):
-    assert "ROS_DOMAIN_ID that no real robot uses" in out.said
+@pytest.mark.parametrize(("options", "domain"), [((), 221), (("--domain", "42"), 42)])
+def test_all_programs_get_the_exports_domain_whatever_the_terminal_has(options, domain, tmp_path, monkeypatch):
+    monkeypatch.setenv("ROS_DOMAIN_ID", "7")
+    said = export(tmp_path, SCENARIO, *options).output
+    assert f"ROS_DOMAIN_ID={domain}" in said and f"sightline rviz --domain {domain}" in said
+    assert f'SetEnvironmentVariable("ROS_DOMAIN_ID", "{domain}")' in (tmp_path / "out/gazebo.launch.py").read_text()
+    assert simulator_domain(prepare(tmp_path / "out/scenario.toml", lambda _: None).mission)["domain"] == domain
+
+
+def test_the_domain_of_one_of_the_scenarios_real_robots_is_refused(tmp_path):
+    result = export(tmp_path, SCENARIO, "--domain", "7")
+    assert (result.exit_code, (tmp_path / "out").exists()) == (2, False)
+    assert "robot2 is in ROS domain 7" in result.output
+
+
+def test_the_user_is_told_of_added_scanners(out, tmp_path):
     assert "adds a scanner to robot1;" in out.said, "robot2 has that of its driver"
     plain = SCENARIO.partition("profile")[0] + "starts = [[2, 1], [4, 1]]\nscanner = false"
     result = export(tmp_path, plain)
