@@ -4,6 +4,9 @@
 #
 #     sh mesh.sh 10.0.0.11          with the only free USB adapter that has a mesh mode
 #     sh mesh.sh wlan1 10.0.0.11    with this adapter
+#
+# A firewall lets only SSH, ping, and the ports of the team and the persons' pages pass on that adapter. Before the other
+# arguments, each `--open 8080` or `--open 9000-9010` opens further ports for TCP and UDP.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
 
@@ -16,6 +19,15 @@ phy_of() { iw dev "$1" info 2>/dev/null | sed -n 's/^[[:space:]]*wiphy //p'; }
 has_mesh_mode() { iw "phy#$(phy_of "$1")" info | grep -q '\* mesh point$'; }
 is_free() { iw dev "$1" info | grep -q 'type mesh point' || [ -z "$(ip -o address show dev "$1" scope global)" ]; }
 
+tcp_ports='22, 17431-17438'
+ports=17447-17516
+while [ "${1:-}" = --open ]; do
+    echo "${2:-}" | grep -qxE '[1-9][0-9]{0,4}(-[1-9][0-9]{0,4})?' && [ "${2%-*}" -le "${2#*-}" ] &&
+        [ "${2#*-}" -le 65535 ] || fail "--open needs a port or a range, such as 8080 or 9000-9010"
+    ports="$ports, $2"
+    shift 2
+done
+
 case $# in
 1) card='' address=$1 ;;
 2) card=$1 address=$2 ;;
@@ -24,6 +36,7 @@ esac
 octet='(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])'
 echo "$address" | grep -qxE "($octet\.){3}$octet" || fail "$address is no IPv4 address; give one such as 10.0.0.11"
 command -v iw >/dev/null || fail "iw is not found; install it, as by 'sudo apt install iw'"
+command -v nft >/dev/null || fail "nft is not found; install it, as by 'sudo apt install nftables'"
 
 # The mesh keeps its card for good, so a built-in card is taken only if the user names it.
 if [ -z "$card" ]; then
@@ -77,6 +90,35 @@ for last in $(seq 254); do
             "${address%.*}" "$last" "${own%:*}" "$last" "$card"
 done | sudo tee /etc/sightline-mesh.neighbours >/dev/null
 
+# Anybody in radio range can join the mesh, and ROS 2 obeys every node that it discovers. The rules hold in both
+# directions, because a stranger could answer whatever a node sends. The first two lines replace the former rules.
+sudo tee /etc/sightline-mesh.nft >/dev/null <<END
+table inet sightline_mesh
+delete table inet sightline_mesh
+table inet sightline_mesh {
+    chain mesh {
+        ct state established,related accept
+        icmp type echo-request accept
+        tcp dport { $tcp_ports, $ports } accept
+        udp dport { $ports } accept
+        drop
+    }
+    chain incoming {
+        type filter hook input priority filter
+        iifname "$card" jump mesh
+    }
+    chain outgoing {
+        type filter hook output priority filter
+        oifname "$card" jump mesh
+    }
+    chain forwarded {
+        type filter hook forward priority filter
+        iifname "$card" jump mesh
+        oifname "$card" jump mesh
+    }
+}
+END
+
 # Power saving delays frames. Ten beacons a second, instead of one, let two hosts find each other sooner.
 # With mesh_fwding=0, the mesh leaves the routes to the team. With mesh_nolearn=1, a frame to a neighbour does not wait
 # for path discovery, which often fails on a weak link.
@@ -84,7 +126,7 @@ sudo tee /etc/systemd/system/sightline-mesh.service >/dev/null <<END
 [Unit]
 Description=sightline-mesh
 BindsTo=$device
-After=$device
+After=$device nftables.service
 Before=sightline.service
 StartLimitIntervalSec=0
 
@@ -93,6 +135,7 @@ Type=oneshot
 RemainAfterExit=yes
 ExecStart=sh -c 'ip link show dev $card | grep -q -e $hardware -e $own'
 ExecStart=ip link set dev $card down
+ExecStart=nft -f /etc/sightline-mesh.nft
 ExecStart=iw dev $card set type mp
 ExecStart=ip link set dev $card address $own
 ExecStart=ip link set dev $card up
@@ -110,6 +153,7 @@ END
 
 # Linux leaves the mesh at a suspend and in flight mode, and does not return. The adapter keeps its address, but it has
 # a carrier only while it is in the mesh, with or without neighbours (net/mac80211/mesh.c).
+# A restart of nftables.service deletes all rules, also those of the mesh.
 sudo tee /etc/systemd/system/sightline-mesh-watch.service >/dev/null <<END
 [Unit]
 Description=sightline-mesh-watch
@@ -117,7 +161,7 @@ BindsTo=$device
 After=$device sightline-mesh.service
 
 [Service]
-ExecStart=sh -c 'while sleep 2; do ip link show dev $card | grep -q LOWER_UP || systemctl restart sightline-mesh || sleep 3; done'
+ExecStart=sh -c 'while sleep 2; do ip link show dev $card | grep -q LOWER_UP && nft list table inet sightline_mesh >/dev/null || systemctl restart sightline-mesh || sleep 3; done'
 
 [Install]
 WantedBy=$device
@@ -130,3 +174,4 @@ sudo systemctl restart sightline-mesh-watch
 iw dev "$card" get mesh_param mesh_nolearn 2>/dev/null | grep -qx 1 ||
     echo "$card has not taken mesh_nolearn=1, so weak links may fall silent for seconds; upgrade Linux and iw" >&2
 echo "$card is in the mesh as $address; its neighbours: iw dev $card station dump"
+echo "Its firewall lets pass ping, the TCP ports $tcp_ports, and the TCP and UDP ports $ports."

@@ -27,6 +27,9 @@ START: Final = "start.sh"
 HOTSPOT: Final = "192.168.83.1"
 """The address of a person's device on its hotspot, as ``hotspot.sh`` sets it."""
 
+MESH_PORTS: Final = range(17447, 17517)
+"""The ports that ``mesh.sh`` opens for the peers: those of the largest team without ``base_port``."""
+
 INHIBIT_SLEEP: Final = "systemd-inhibit --what=sleep:handle-lid-switch --who=Sightline --why=mission"
 """Command prefix that keeps a host awake while a command runs. It also locks the lid switch, because a closed lid would
 override a lock on sleep."""
@@ -45,7 +48,7 @@ fi
 
 _JOIN_MESH: Final = """\
 # An adapter that has left the mesh keeps its address, and loses its carrier.
-ip address show to {address} | grep -q LOWER_UP || sh "$here/services/mesh.sh" "$@" {address}
+ip address show to {address} | grep -q LOWER_UP || sh "$here/services/mesh.sh" {options}"$@" {address}
 """
 
 _STAY_AWAKE: Final = f"""\
@@ -84,7 +87,7 @@ def write_scripts(home: Path, mission: Mission, peers: Sequence[str]) -> str:
     steps = {}
     shutil.copyfile(EXAMPLES / "mesh.sh", home / SERVICES / "mesh.sh")
     if _is_in_mesh(mission, address):
-        steps["joins the mesh"] = _JOIN_MESH.format(address=address)
+        steps["joins the mesh"] = _join_mesh(mission, address)
     if any(name in peers and one.device and not one.is_robot for name, one in mission.person_traits.items()):
         copy_packaged("hotspot.sh", home / SERVICES / "hotspot.sh")
         if steps:  # a phone can join any other network of the hosts
@@ -118,13 +121,20 @@ def write_main_scripts(folder: Path, mission: Mission, scenario: Path) -> Path |
     shutil.copyfile(EXAMPLES / "mesh.sh", home / SERVICES / "mesh.sh")
     beside = shlex.quote(os.path.relpath(scenario.parent.resolve(), home.resolve()))
     run = f'exec sightline run "$(realpath "$here"/{beside})"/{shlex.quote(scenario.name)} --console\n'
-    (home / START).write_bytes(os.fsencode(_HEAD + _JOIN_MESH.format(address=address) + _STAY_AWAKE + run))
+    (home / START).write_bytes(os.fsencode(_HEAD + _join_mesh(mission, address) + _STAY_AWAKE + run))
     return home / START
 
 
 def copy_packaged(name: str, to: Path) -> None:
     """Copy a file of this package."""
     to.write_bytes(files("launcher.run.hosts.services").joinpath(name).read_bytes())
+
+
+def _join_mesh(mission: Mission, address: str) -> str:
+    """The lines that join the mesh, with the team's ports open."""
+    ports = [address_of(endpoint)[1] for endpoint in (*mission.endpoints, mission.meeting)]
+    options = "" if set(ports) <= set(MESH_PORTS) else f"--open {min(ports)}-{max(ports)} "
+    return _JOIN_MESH.format(options=options, address=address)
 
 
 def _is_in_mesh(mission: Mission, address: str) -> bool:

@@ -5,52 +5,12 @@ import subprocess
 
 import pytest
 
-from tests.launcher.run.hosts.stand_ins import SUDO
-from tests.places import ROOT
-
-PROGRAMS = {
-    "sudo": SUDO,
-    "systemctl": "#!/bin/sh\n",
-    "iw": r"""#!/bin/sh
-case "$*" in
-dev) printf '\tInterface wlan%s\n' 0 1 2 3 ;;
-"dev wlan"[0-5]" info") printf 'Interface %s\n\ttype managed\n\twiphy %s\n' "$2" "${2#wlan}" ;;
-"phy#0 info") printf '\t\t * managed\n' ;;
-phy*) printf '\t\t * managed\n\t\t * mesh point\n' ;;
-"dev wlan1 get mesh_param mesh_nolearn") echo 1 ;;
-*) exit 237 ;;
-esac
-""",
-    "readlink": """#!/bin/sh
-case $2 in */wlan[$USB]/device) echo /sys/devices/usb1/1-1 ;; */driver) echo /sys/bus/usb/drivers/$DRIVER ;; esac
-""",
-    "rfkill": r"""#!/bin/sh
-printf '%s: Wireless LAN\n\tSoft blocked: %s\n\tHard blocked: %s\n' \
-    "0: phy0" yes no "1: phy1" no no "2: phy4" yes no "3: phy5" no yes "4: phy11" yes no
-""",
-    "ip": """#!/bin/sh
-case "$*" in
-*address*wlan[02]*) echo "3: $5 inet 192.0.2.7/24 scope global" ;;
-*link*) echo "4: $5: <BROADCAST> link/ether 06:00:00:00:00:99 brd ff:ff:ff:ff:ff:ff permaddr 02:00:00:00:00:11" ;;
-esac
-""",
-}
-"""wlan0 is a built-in card, wlan1 a free adapter, and wlan2 one that is connected. wlan3 lacks mesh_nolearn.
-wlan4 is blocked as on a Raspberry Pi without a country, and wlan5 by a switch."""
-
-
-def join(home, *arguments, usb="012", driver="mt76x2u"):
-    (home / "bin").mkdir(parents=True)
-    for name, text in PROGRAMS.items():
-        (home / "bin" / name).write_text(text)
-        (home / "bin" / name).chmod(0o755)
-    shell = {
-        "HOME": str(home),
-        "PATH": f"{home}/bin:/usr/bin:/bin",
-        "USB": usb,
-        "DRIVER": driver,
-    }
-    return subprocess.run(["sh", ROOT / "examples" / "mesh.sh", *arguments], env=shell, capture_output=True, text=True)
+from launcher.describe.scenario_file.network_table import HOSTS_PORT
+from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
+from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
+from launcher.run.hosts.services.scripts import MESH_PORTS
+from launcher.watch.device.phone_door import PAGE_PORTS
+from tests.launcher.run.hosts.mesh_script import join
 
 
 def test_the_mesh_returns_with_its_adapter_and_forwards_nothing(tmp_path):
@@ -62,15 +22,29 @@ def test_the_mesh_returns_with_its_adapter_and_forwards_nothing(tmp_path):
     assert "reenable sightline-mesh" in (tmp_path / "calls").read_text()
 
 
-def test_a_service_joins_the_mesh_again_whenever_the_adapter_has_no_carrier(tmp_path):
+def test_a_service_joins_the_mesh_again_whenever_the_adapter_has_no_carrier_or_no_firewall(tmp_path):
     join(tmp_path, "wlan1", "10.0.0.11")
     assert "restart sightline-mesh-watch" in (tmp_path / "calls").read_text()
     assert "Also=sightline-mesh-watch.service" in (tmp_path / "sightline-mesh.service").read_text()
     (watch,) = re.findall(r"^ExecStart=sh -c '(.*)'$", (tmp_path / "sightline-mesh-watch.service").read_text(), re.M)
     stand_ins = 'sleep() { read -r flags; }; ip() { echo "<$flags>"; }; systemctl() { echo "$flags: $*"; }; '
-    looks = "UP,LOWER_UP\nNO-CARRIER,UP\nUP,LOWER_UP\nBROADCAST\n"
+    stand_ins += 'nft() { [ "$flags" != LOWER_UP,flushed ]; }; '
+    looks = "UP,LOWER_UP\nNO-CARRIER,UP\nUP,LOWER_UP\nBROADCAST\nLOWER_UP,flushed\n"
     calls = subprocess.run(["sh", "-c", stand_ins + watch], input=looks, capture_output=True, text=True).stdout
-    assert calls.splitlines() == ["NO-CARRIER,UP: restart sightline-mesh", "BROADCAST: restart sightline-mesh"]
+    assert calls.splitlines() == [
+        f"{flags}: restart sightline-mesh" for flags in ("NO-CARRIER,UP", "BROADCAST", "LOWER_UP,flushed")
+    ]
+
+
+def test_the_firewall_stands_before_the_adapter_is_up_and_has_the_ports_of_the_largest_team(tmp_path):
+    join(tmp_path, "wlan1", "10.0.0.11")
+    unit = (tmp_path / "sightline-mesh.service").read_text()
+    assert unit.index("ExecStart=nft -f /etc/sightline-mesh.nft") < unit.index("wlan1 up")
+
+    peers = 1 + len(PAGE_PORTS) + MOST_ROBOTS + 1 + MOST_ROUTERS  # with the base station and the launcher
+    assert range(HOSTS_PORT, HOSTS_PORT + peers) == MESH_PORTS
+    team, pages = (f"{ports[0]}-{ports[-1]}" for ports in (MESH_PORTS, PAGE_PORTS))
+    assert f"tcp dport {{ 22, {pages}, {team} }}" in (tmp_path / "sightline-mesh.nft").read_text()
 
 
 @pytest.mark.parametrize(("driver", "warns"), [("rtw_8821cu", True), ("rtw88_8822bu", True), ("rtw89_8852bu", False)])
@@ -122,6 +96,10 @@ def test_a_system_that_cannot_skip_path_discovery_joins_with_a_warning(tmp_path)
         ("eth0 10.0.0.11", "is no Wi-Fi card"),
         ("wlan1 10.0.0.311", "is no IPv4 address"),
         ("", "give the adapter"),
+        ("--open wlan1 10.0.0.11", "--open needs a port"),
+        ("--open 9010-9000 wlan1 10.0.0.11", "--open needs a port"),
+        ("--open 70000 wlan1 10.0.0.11", "--open needs a port"),
+        ("--open", "--open needs a port"),
     ],
 )
 def test_a_wrong_card_or_address_changes_nothing(tmp_path, arguments, said):

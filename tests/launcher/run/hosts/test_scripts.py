@@ -50,11 +50,11 @@ esac""",
 SERVICES = ROOT / "launcher" / "run" / "hosts" / "services"
 
 
-def make_team(kind="ad-hoc", network="10.0.0"):
+def make_team(kind="ad-hoc", network="10.0.0", base_port=None):
     team = make_mission((1, 1), (2, 1), [], keys="keys", agent_device=True)
     team = structs.replace(team, roster=(*team.roster, RosterEntry(name="hall", role="router", start=(5.0, 0.0))))
     hosts = {"agent": f"{network}.20", "hall": f"{network}.30"}
-    return spread(team, Network(address=f"{network}.10", hosts=hosts, kind=kind))
+    return spread(team, Network(address=f"{network}.10", hosts=hosts, kind=kind, base_port=base_port))
 
 
 def call(home, script, *arguments, **variables):
@@ -87,6 +87,7 @@ def replace_scripts(home, hotspot_status=0):
     [
         (make_team(), "hall", [], "", ["mesh 10.0.0.30"]),
         (make_team(), "hall", ["wlan7"], "", ["mesh wlan7 10.0.0.30"]),
+        (make_team(base_port=9000), "hall", ["wlan7"], "", ["mesh --open 9000-9003 wlan7 10.0.0.30"]),
         (make_team(), "hall", [], "10.0.0.30", []),
         (make_team(), "agent", [], "", ["mesh 10.0.0.20", "hotspot"]),
         (make_team("routed"), "agent", [], "", []),
