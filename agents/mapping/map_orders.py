@@ -57,7 +57,7 @@ class MapDesk:
             removed=removed,
             added=added,
             opened=shapely.Polygon(order.area),
-            keeps_walls=order.keeps_walls or opening.blocked,
+            keeps_walls=opening.blocked or not order.may_remove_walls,
             only_seen=order.only_seen,
         )
 

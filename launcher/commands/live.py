@@ -94,6 +94,13 @@ def order(
         ),
     ] = None,
     run: Annotated[str | None, typer.Option(help="Folder or name of the run; the latest if not given.")] = None,
+    removes_walls: Annotated[
+        bool,
+        typer.Option(
+            "--remove-walls",
+            help="With open: let robots drive through the map's walls in the area, if it holds no closure or obstacle.",
+        ),
+    ] = False,
 ) -> None:
     """Give a running team an order, such as to hold, or to close an area of the map.
 
@@ -107,6 +114,8 @@ def order(
     from launcher.run.live.room_words import floor_of, read_room_order
 
     with plainly():
+        if removes_walls and what != "open":
+            raise ScenarioFault(f"--remove-walls is for the order open; leave it out of the order {what}")
         floor = cache(lambda: floor_of(RunFolder.find(run)))
         instruction, area, room = read_room_order(
             what, words or (), floor, lambda: RunFolder.find(run).read_mission().person_traits
@@ -122,7 +131,7 @@ def order(
             instruction,
             area,
             clock.unix_s,
-            keeps_walls=bool(room),
+            keeps_walls=not removes_walls,
             building=building,
             progress=lambda so_far: tell(f"{describe_confirmations(so_far)} Waiting …"),
         )
@@ -135,6 +144,8 @@ def order(
             effect = describe_order(instruction, room, building)
             tell(f"Confirmed: {describe_effect(instruction, reply, effect)}.")
         tell(describe_confirmations(reply))
+        if what == "open" and not (removes_walls or room):
+            tell("Any walls of the map in the area stay, because the order has no --remove-walls.")
     if outcome == "partly":
         raise typer.Exit(PARTLY_CONFIRMED)
 

@@ -89,14 +89,15 @@ class Instruction(msgspec.Struct, frozen=True, kw_only=True):
     plans without it and raises no alarm about it. ``meet``: the team builds its chain to ``place`` and waits there for
     the person, then follows the person as usual. ``go_on``: take back the last order. ``close``: the team treats
     ``area`` as a wall. ``open``: the team removes the detected obstacles and closed areas that overlap ``area`` from
-    its map; if there are none, it treats the floor plan's walls in ``area`` as floor. If the team follows several
-    persons, the next four orders apply to the person whom ``agent`` names. ``prefer``: if the robots are too few, the
-    team keeps contact with this person first. ``mayday``: this person ranks even above those with ``prefer``; the team
-    gives this order by itself when the person calls for help. ``leave``: the person has left, and the team neither
-    follows nor searches. ``go_on``: take back ``prefer``, ``mayday`` and ``leave``. Lastly, ``free`` reports that an
-    unreachable robot has been carried away, so that others may drive in the area that was reserved for it. ``free``
-    turns into ``leave`` when a message from the robot arrives again. ``locate`` says that a person with ``steps`` is at
-    ``place`` at the time of the order, and their track begins anew there. In a crew, ``agent`` names the person."""
+    its map; the floor plan's walls stay, unless ``keeps_walls`` or ``only_seen`` says otherwise. If the team follows
+    several persons, the next four orders apply to the person whom ``agent`` names. ``prefer``: if the robots are too
+    few, the team keeps contact with this person first. ``mayday``: this person ranks even above those with ``prefer``;
+    the team gives this order by itself when the person calls for help. ``leave``: the person has left, and the team
+    neither follows nor searches. ``go_on``: take back ``prefer``, ``mayday`` and ``leave``. Lastly, ``free`` reports
+    that an unreachable robot has been carried away, so that others may drive in the area that was reserved for it.
+    ``free`` turns into ``leave`` when a message from the robot arrives again. ``locate`` says that a person with
+    ``steps`` is at ``place`` at the time of the order, and their track begins anew there. In a crew, ``agent`` names
+    the person."""
     robot: Name | None = None
     """The robot that the order is for; null: the whole team."""
     place: Point | None = None

@@ -62,8 +62,9 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     """The order's id, which the operator chooses. It is the same in all repetitions."""
     area: OrderArea | None = None
     """The vertices of the polygon that a ``close`` order blocks in the map, or that an ``open`` order clears."""
-    keeps_walls: bool = False
-    """With true, an ``open`` order never removes the floor plan's own walls from its area."""
+    keeps_walls: bool | None = None
+    """With false, an ``open`` order removes the floor plan's own walls from its area, if that holds no closed area or
+    obstacle. With true, it never does. With null, the walls stay unless ``only_seen`` is true."""
     only_seen: bool = False
     """With true, an ``open`` order removes only those walls of the floor plan that laser scans show to be absent.
     Obstacles, closed areas and other walls stay. ``map_corrections`` marks such walls as ``seen_through``."""
@@ -78,6 +79,11 @@ class OperatorOrder(MessageBody, Instruction, frozen=True, kw_only=True, tag="or
     time of the first repetition that it receives."""
     progress: bool = False
     """With true, the team also sends interim replies, which list the peers that have confirmed the order so far."""
+
+    @property
+    def may_remove_walls(self) -> bool:
+        """Whether the order says that walls of the floor plan may go."""
+        return self.only_seen if self.keeps_walls is None else not self.keeps_walls
 
 
 class UnreadableOrder(OperatorOrder, frozen=True, kw_only=True, tag="order"):

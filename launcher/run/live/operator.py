@@ -91,7 +91,7 @@ def send_order(
     area: Sequence[Point] | None = None,
     clock: Callable[[], float] = time.time,
     *,
-    keeps_walls: bool = False,
+    keeps_walls: bool = True,
     building: Building | None = None,
     progress: Callable[[OrderReply], None] = lambda _: None,
 ) -> OrderReply:
@@ -105,7 +105,7 @@ def send_order(
         order: what to do, such as ``Instruction(what="hold")``.
         area: for ``close`` and ``open``: the 3 to 64 vertices of a polygon, metres, map frame.
         clock: seconds since 1970 by the team's clock.
-        keeps_walls: for ``open``: the floor plan's walls in the area stay.
+        keeps_walls: for ``open``: with False, the floor plan's walls go if the area holds no closure or obstacle.
         building: the building that the positions lie in. None means a single floor, or the first listed storey.
         progress: is called with the confirmations so far, if the replies take a while.
 

@@ -311,6 +311,8 @@ class Ask(msgspec.Struct, frozen=True, kw_only=True, tag_field="kind", tag="ask"
     fault: WantedFault | None = None
     area: Annotated[tuple[Point, ...], msgspec.Meta(min_length=3, max_length=64)] | None = None
     """The vertices of the polygon that an order closes or opens, metres, map frame."""
+    keeps_walls: bool | None = None
+    """False if an ``open`` is to remove the plan's walls from the area."""
     only_seen: bool = False
     """Whether the order opens only the plan's walls that scanners see through."""
     ends: OrderIds = ()

@@ -228,7 +228,14 @@ class LiveTeam:
             reply(AnswerFrame(id=ask.id, accepted=False, text="the mission is over"))
         elif ask.order is not None:
             self._requests.order(
-                ask.id, ask.order, reply, self._steady_s(), ask.area, only_seen=ask.only_seen, ends=ask.ends
+                ask.id,
+                ask.order,
+                reply,
+                self._steady_s(),
+                ask.area,
+                keeps_walls=ask.keeps_walls,
+                only_seen=ask.only_seen,
+                ends=ask.ends,
             )
         elif ask.goal is not None and not why_no_goal(self._mission, ask.goal.agent):
             self._requests.send_agent(ask.id, ask.goal.position, reply, self._steady_s(), ask.goal.agent)

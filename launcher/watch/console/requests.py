@@ -96,6 +96,7 @@ class Requests:
         now_s: float,
         area: tuple[Point, ...] | None = None,
         *,
+        keeps_walls: bool | None = None,
         only_seen: bool = False,
         ends: tuple[str, ...] = (),
     ) -> None:
@@ -103,6 +104,7 @@ class Requests:
         body = OperatorOrder(
             **structs.asdict(order),
             area=area,
+            keeps_walls=keeps_walls,
             only_seen=only_seen,
             ends=ends,
             correlation=secrets.token_hex(8),

@@ -84,7 +84,14 @@ class SimulatedFilm:
         """Send a page's request to the simulated team."""
         if ask.order is not None:
             self._requests.order(
-                ask.id, ask.order, reply, self.reel.ends_s, ask.area, only_seen=ask.only_seen, ends=ask.ends
+                ask.id,
+                ask.order,
+                reply,
+                self.reel.ends_s,
+                ask.area,
+                keeps_walls=ask.keeps_walls,
+                only_seen=ask.only_seen,
+                ends=ask.ends,
             )
         elif ask.goal is not None and not why_no_goal(self.mission, ask.goal.agent):
             self._requests.send_agent(ask.id, ask.goal.position, reply, self.reel.ends_s, ask.goal.agent)

@@ -107,11 +107,21 @@ def test_an_operator_closes_and_opens_an_area_whoever_leads():
     assert not team.until(team.team.time.now_s + 3.0).tables(other).world.free.line_of_sight(BASE, (11.0, 1.0))
     assert team.order("open", ((5.5, 0.0), (6.4, 0.0), (6.4, 0.5), (5.5, 0.5))).accepted
     assert team.shape("closed", voter=other).area == pytest.approx(4.0 - 0.4 * 0.5), "the rest stays closed"
-    assert team.order("open", corridor).accepted
+    assert team.order("open", corridor, keeps_walls=False).accepted
     assert team.tables(other).world.free.area == pytest.approx(RING.area), "no wall has gone with it"
-    assert team.order("open", ((5.0, 1.9), (6.0, 1.9), (6.0, 5.1), (5.0, 5.1))).accepted
+    assert team.order("open", ((5.0, 1.9), (6.0, 1.9), (6.0, 5.1), (5.0, 5.1)), keeps_walls=False).accepted
     assert team.tables(other).world.free.line_of_sight((5.5, 1.0), (5.5, 6.0))
     assert not team.until(team.team.time.now_s + 2.0).logged("contradict a wall")
+
+
+@pytest.mark.long
+def test_walls_stay_unless_the_order_says_that_they_go():
+    team = in_ring(scanner=False, person=(1.0, 4.0)).until(1.0)
+    across = (5.0, 1.9), (6.0, 1.9), (6.0, 5.1), (5.0, 5.1)
+    for fields in {}, {"keeps_walls": True}, {"keeps_walls": False}:
+        assert team.order("open", across, **fields).accepted
+        is_gone = team.until(team.team.time.now_s + 0.5).tables().world.free.line_of_sight((5.5, 1.0), (5.5, 6.0))
+        assert is_gone == (fields == {"keeps_walls": False})
 
 
 @pytest.mark.parametrize(

@@ -143,7 +143,8 @@ def test_robots_drive_through_once_an_operator_opens_it_whoever_leads(only_seen)
     team.until(4.0).peers[leader].start()
     (question,) = [one for one in team.until(7.0).tables().corrections.areas if one.kind == "seen_through"]
     assert farthest_m(team) < 3.0
-    assert team.order("open", question.outline if only_seen else ORDERED, only_seen=only_seen).accepted
+    area, fields = (question.outline, {"only_seen": True}) if only_seen else (ORDERED, {"keeps_walls": False})
+    assert team.order("open", area, **fields).accepted
     team.until(16.0)
     assert farthest_m(team) > 7.0 and team.shape("seen_through").is_empty and not team.figures.failures
 

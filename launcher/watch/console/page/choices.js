@@ -20,8 +20,7 @@ const AREA_ORDERS = /** @type {const} */ ([
     key: "o",
     what: "open",
     verb: "Open",
-    effect:
-      "It forgets what blocks the area, or else takes the plan’s walls there for floor. Robots may drive into it.",
+    effect: "It forgets the closures and obstacles in the area, and robots may drive into it. The plan’s walls stay.",
   },
 ]);
 
@@ -159,7 +158,20 @@ export function choicesForArea(box, storey) {
   ];
   const size = `${Math.abs(x1 - x0).toFixed(1)} × ${Math.abs(y1 - y0).toFixed(1)} m${storey && ` ${storey}`}`;
   const choices = AREA_ORDERS.map((order) => choiceForArea(order, area, `this area of ${size}`));
-  return { title: `Area of ${size}`, choices };
+  return { title: `Area of ${size}`, choices: [...choices, removingWalls(area, size)] };
+}
+
+/** @param {Point[]} area @param {string} size of the area, in words @returns {Choice} */
+function removingWalls(area, size) {
+  const detail =
+    "This team is live. Robots will drive through these walls, also through one that bars a stairwell or glass. " +
+    "If the area holds a closure or an obstacle, only that goes.";
+  return {
+    key: "r",
+    label: "Remove the walls here",
+    wish: { order: { what: "open" }, area, keeps_walls: false },
+    question: { title: `Remove the plan’s walls from this area of ${size}?`, detail, yes: "Remove them" },
+  };
 }
 
 /**

@@ -553,6 +553,8 @@ export interface Wish {
   order?: Instruction | { what: "close" | "open" } | { what: "locate"; place: Point; agent: string | null };
   /** The polygon that the order closes or opens. */
   area?: Point[];
+  /** False if the order removes the plan's walls from the area. */
+  keeps_walls?: boolean;
   /** Whether the order opens only the plan's walls that scanners see through. */
   only_seen?: boolean;
   /** The ids of the orders that the order ends. */

@@ -54,3 +54,18 @@ def test_the_command_says_who_has_confirmed(words, replied, status, says, monkey
     done = CliRunner().invoke(app, ["order", *words.split()])
     assert done.exit_code == status and says in " ".join(done.output.split())
     assert ("Confirmed:" in done.output) is (status == 0)
+
+
+@pytest.mark.parametrize(("options", "keeps_walls"), [([], True), (["--remove-walls"], False)])
+def test_the_command_removes_walls_only_if_it_is_told_to(options, keeps_walls, monkeypatch, tmp_path):
+    sent = {}
+
+    def send_order(*_, **named):
+        sent.update(named)
+        return reply("base", accepted=True)
+
+    monkeypatch.setattr(RunFolder, "find", lambda _: RunFolder(tmp_path))
+    monkeypatch.setattr(RunFolder, "read_mission", lambda _: make_mission((0.0, 0.0), (1.0, 0.0), []))
+    monkeypatch.setattr("launcher.run.live.operator.send_order", send_order)
+    done = CliRunner().invoke(app, ["order", "open", "1,1", "2,2", *options])
+    assert (done.exit_code, sent["keeps_walls"], "in the area stay" in done.output) == (0, keeps_walls, keeps_walls)

@@ -21,6 +21,7 @@ def test_two_corners_are_a_rectangle_and_more_are_a_polygon() -> None:
     [
         ("close -3,1", "close takes two opposite corners"),
         ("open 1,1 1,4", "enclose no area"),
+        ("close 1,1 2,2 --remove-walls", "--remove-walls is for the order open"),
         ("close 1,1 nan,4", "is not a position"),
         ("go 1,1", "go takes one robot and one position"),
         ("leave a/b", "is not the name of a robot"),

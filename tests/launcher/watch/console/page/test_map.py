@@ -114,6 +114,21 @@ def test_an_area_of_a_live_team_is_closed_by_dragging_and_after_a_confirmation(p
     assert east - west == pytest.approx(2 * (north - south), abs=0.03)
 
 
+@pytest.mark.long
+def test_only_a_choice_of_its_own_removes_walls(page: Page, tmp_path: Path) -> None:
+    team = Killable()
+    with serving(team, tmp_path / "address") as door:
+        page.goto(door.address)
+        for choice, answer in ("Open this area", "Open it"), ("Remove the walls here", "Remove them"):
+            page.get_by_role("button", name="Area").click()
+            for x in (200, 300):
+                page.locator("#team").click(position={"x": x, "y": x})
+            page.get_by_role("menuitem", name=choice).click()
+            page.get_by_role("alertdialog").get_by_role("button", name=answer).click()
+        expect(page.locator("#notes li", has_text="Confirmed")).to_have_count(2)
+    assert [(ask.order.what, ask.keeps_walls) for ask in team.asked] == [("open", None), ("open", False)]
+
+
 class Asking(Killable):
     """A running team whose scanners see through two walls."""
 
