@@ -179,7 +179,8 @@ def _write_grid(floor: shapely.Polygon, folder: Path, chance: Random) -> None:
 
 def _drive_freely_s(robot, path: np.ndarray, heading_rad: float) -> float:
     turn_rad = abs(math.remainder(math.atan2(*(path[1] - path[0])[::-1]) - heading_rad, math.tau))
-    drives_s = (length(path) - ARRIVED_M) / robot.speed_m_s + robot.speed_m_s / robot.deceleration_m_s2
+    ramps_m_s2 = robot.acceleration_m_s2 or robot.deceleration_m_s2, robot.deceleration_m_s2
+    drives_s = (length(path) - ARRIVED_M) / robot.speed_m_s + sum(0.5 * robot.speed_m_s / ramp for ramp in ramps_m_s2)
     return turn_rad / robot.turning_rad_s + drives_s
 
 

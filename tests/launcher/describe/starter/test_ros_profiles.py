@@ -88,7 +88,10 @@ def drive_bends(profile: str, late_s: float, most_m_s: float) -> tuple[float, fl
         at += cmath.rect(step_s * speed_m_s, heading_rad)
         trail.append((at.real, at.imag))
         assert len(trail) < 6000
-    return shapely.distance(path, shapely.points(trail)).max(), step_s * len(trail) - path.length / most_m_s
+
+    # A base that accelerates more gently than it brakes needs longer at the start, and again after the bend.
+    gentler_s = 2 * 0.5 * most_m_s * (1.0 / limits.gain_m_s2 - 1.0 / limits.deceleration_m_s2)
+    return shapely.distance(path, shapely.points(trail)).max(), step_s * len(trail) - path.length / most_m_s - gentler_s
 
 
 @pytest.mark.parametrize("profile", PROFILES)
