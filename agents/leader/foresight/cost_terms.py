@@ -14,6 +14,7 @@ from agents.leader.foresight.ranging_term import RangingPost
 from agents.leader.foresight.readiness_terms import ChainLateness, CornerLag, OffItinerary, SecondChain, SpareLateness
 from agents.leader.foresight.spread_term import RangingSpread
 from agents.leader.foresight.standby_terms import InDoor, Standby
+from agents.leader.foresight.tag_term import BesideTag
 from agents.leader.foresight.trunk import TrunkPost
 
 COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
@@ -31,6 +32,7 @@ COST_TERMS: Final[tuple[type[CostTerm], ...]] = (
     LookAhead,
     RangingPost,
     RangingSpread,
+    BesideTag,
     TrunkPost,
     WayHome,
     TakenGoal,
