@@ -247,19 +247,21 @@ class Silences:
 
 
 def list_wrecks(team: Team, sightings: Mapping[str, Sighting | None]) -> tuple[Capsule, ...]:
-    """Return the bodies of the unheard robots that a scanner has found. Leader and robots avoid the same bodies."""
+    """Return the discs round the unheard robots that a scanner has found. Leader and robots plan round the same discs.
+
+    Paths are planned for the disc that a robot sweeps when it turns, but a robot passes a wreck lengthways. So each
+    wreck's disc is smaller by the width that this saves, for the robot that saves least.
+    """
+    saved_m = min((2.0 * (robot.radius_m - robot.box.side_m) for robot in team.robots.values()), default=0.0)
     return tuple(
-        make_disc(one.position, wreck_radius_m(team.robots[name]))
+        make_disc(one.position, max(wreck_radius_m(team.robots[name]) - saved_m, 0.0))
         for name, one in sightings.items()
         if one is not None and one.position is not None
     )
 
 
 def wreck_radius_m(robot: RobotTraits) -> float:
-    """How far a robot's body may reach from where a scanner has found it.
-
-    The leader has to allow as much as the robots do, or it sends them into a gap that they refuse.
-    """
+    """How far a robot's body may reach from where a scanner has found it."""
     return robot.radius_m + min(robot.pose_error_m, SIGHTING_ERROR_M)
 
 

@@ -71,6 +71,8 @@ class _Teammate:
     left: Floats | None = None
     """(n, 2): where the teammate's centre may still be; None while the teammate is heard."""
     is_found: bool = False
+    seen_m: float = 0.0
+    """If the teammate is found: the width of the hits on which its position rests."""
 
     @property
     def extent_m(self) -> float:
@@ -170,7 +172,8 @@ class Strangers:
         body = scene.body
         hazards = [*scene.scan.passers_by]
         sweep = self._scans.latest
-        ground = self.ground
+        own_m = body.radius_m + body.pose_error_m
+        ground = self._grow_ground(own_m, min(own_m, body.wall_m))
         blind = scene.scan.blind
         pace_m_s = scene.pace_m_s
         if near.unfolding is not None:
@@ -178,15 +181,25 @@ class Strangers:
 
         if is_wary and sweep is not None:
             masts = _find_masts(sweep.loose)
-            ground = np.vstack([ground, np.column_stack([masts, masts, np.full(len(masts), self._widest_m)])])
+            ground = np.vstack([ground, np.column_stack([masts, masts, np.full(len(masts), self._widest_m + own_m)])])
             hazards = [_widened(one, self._widest_m) for one in hazards]
-            hazards += _behind_corners(near, path, body.radius_m + body.pose_error_m, self._widest_m)
+            hazards += _behind_corners(near, path, own_m, self._widest_m)
             blind = find_blind(sweep, body)
             if not near.is_level(LOOK_AHEAD_M):  # steps hide a robot as a corner does
                 pace_m_s = min(pace_m_s, CREEP_M_S)
 
-        hits = np.vstack([scene.scan.hits, ground + np.array([0.0, 0.0, 0.0, 0.0, body.radius_m + body.pose_error_m])])
+        hits = np.vstack([scene.scan.hits, ground])
         return replace(scene, pace_m_s=pace_m_s, scan=scene.scan._replace(hits=hits, passers_by=hazards, blind=blind))
+
+    def _grow_ground(self, unseen_m: float, found_m: float) -> Floats:
+        """The discs (s, 5) of :attr:`ground`, each grown by the distance that this robot's centre keeps from it.
+
+        The robot's own scanner has placed a teammate that is found, so that teammate needs only the margin of a wall.
+        """
+        discs = (mate for mate in self._mates.values() if mate.left is not None for _ in mate.left)
+        grown = self.ground.copy()
+        grown[:, 4] += [found_m if mate.is_found else unseen_m for mate in discs]
+        return grown
 
     def _shares_book(self, mate: _Teammate, now_s: float) -> bool:
         """Whether a teammate and this robot have followed the same book for at least :data:`SETTLES_S`."""
@@ -216,6 +229,10 @@ class Strangers:
             centre = origin + arm * (
                 1.0 + 0.25 * math.pi * min(0.5 * width_m(hits), radius_m) / max(math.hypot(*arm), radius_m)
             )
+            # A view of one corner or flank misplaces the centre. So it yields to a wider view that explains its hits.
+            if mate.is_found and width_m(hits) < mate.seen_m and find_near(hits, met, mate.extent_m).all():
+                return
+            mate.seen_m = width_m(hits)
             if not mate.is_found or math.dist(centre, met[0]) > SIGHTING_ERROR_M:
                 mate.left = self._scans.space.project_all(centre[None], left[0])
                 mate.is_found = True

@@ -166,12 +166,12 @@ class CourseKeeper:
 
         On a route that is blocked, no rollout would make progress.
         """
-        if snapshot.wrecks is None or not _is_barred(local.points, snapshot.silent, self._body.radius_m):
+        if snapshot.wrecks is None or not _is_barred(local.points, snapshot.silent, self._body.box.side_m):
             return local
 
         length_m = length(local.points)
         along_m = np.arange(0.0, length_m, ROUTE_SPACING_M)
-        is_clear = find_clear(walk(local.points, along_m), snapshot.silent, self._body.radius_m)
+        is_clear = find_clear(walk(local.points, along_m), snapshot.silent, self._body.box.side_m)
         if is_clear.all() or not is_clear[0]:
             return local
 
@@ -182,10 +182,14 @@ class CourseKeeper:
         """Replace a path that silent robots block by a path round them, if there is one.
 
         A robot takes a long detour only where its leader expects one. Otherwise it drives up to the silent robot, and
-        looks with its scanner.
+        looks with its scanner. It also tries each gap beside a wreck that its leader counts on.
         """
         around = self._go_round(snapshot, snapshot.silent, path, goal)
-        if snapshot.wrecks is not None and around is not path and length(around) > length(path) + DETOUR_M:
+        if snapshot.wrecks is None:
+            return around
+
+        falls_short = around is path or math.dist(around[-1], path[-1]) > ROUTE_SPACING_M
+        if (falls_short and len(snapshot.wrecks)) or length(around) > length(path) + DETOUR_M:
             return self._go_round(snapshot, snapshot.wrecks, path, goal)
         return around
 

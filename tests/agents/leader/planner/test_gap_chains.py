@@ -15,6 +15,7 @@ from agents.leader.planner.gap_chains import GapChains
 from agents.leader.planner.mender import mend
 from agents.peer.composition import Casting
 from planning.environment import Environment
+from planning.footprint import rectangle
 from protocol.messages import Sighting
 from tests.agents.belief.links.measured_team import MeasuredTeam
 from tests.agents.leader.covering.corner_floor import BASE, CORNER
@@ -61,6 +62,18 @@ def test_a_robot_needs_its_own_margin_and_the_scanners_error_to_pass_a_dead_one(
     blocked = find_by_sight(roadmap.team, {}, {"robot1": dead}, ()).blocked
     assert robot.margin_m > abs(spare_m)
     assert math.isfinite(drive_m(roadmap.fleet["robot2"], (4.0, 0.5), (9.0, 0.5), blocked)) == passes
+
+
+@pytest.mark.parametrize(("spare_m", "passes"), [(0.08, True), (-0.08, False)])
+def test_a_long_robot_needs_only_its_width_to_pass_a_dead_one(spare_m, passes):
+    outline = {"robot_radius_m": 0.34, "footprint": rectangle(0.5, 0.44)}
+    mission = make_mission((1.0, 0.6), (2.0, 0.6), [(3.0, 0.6), (4.5, 0.6)], pose_error_m=0.15, **outline)
+    robot = Casting(mission, Environment([(0, 0), (12, 0), (12, 3), (0, 3)])).roadmap.team.robots["robot1"]
+    width_m = 0.6 + 0.34 + SIGHTING_ERROR_M + 0.44 + 2.0 * robot.margin_m + spare_m
+    roadmap = Casting(mission, Environment([(0, 0), (12, 0), (12, width_m), (0, width_m)])).roadmap
+    dead = Unheard((6.0, 0.6), 0.0, None, sighting=Sighting(robot="robot1", position=(6.0, 0.6)))
+    blocked = find_by_sight(roadmap.team, {}, {"robot1": dead}, ()).blocked
+    assert math.isfinite(drive_m(roadmap.fleet["robot2"], (4.0, 0.6), (9.0, 0.6), blocked)) == passes
 
 
 @pytest.mark.parametrize("is_base_heard", [True, False])
