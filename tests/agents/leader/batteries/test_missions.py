@@ -89,7 +89,8 @@ def test_a_relay_is_relieved_at_its_post_and_charges(tmp_path, more):
     assert [duty for duty in heard.duties if duty != "in_use"][:3] == ["being_relieved", "going_home", "charging"]
     assert 0.1 < min(heard.charges) < 0.4
     assert heard.charges[-1] > 0.9
-    assert contact > 0.99 or more == KILL_LEADER  # no certificate: the handover may lose one sample of 0.1 s
+    down_s = 1.0 if more == KILL_LEADER else 0.0  # the leader is the base station
+    assert contact > 0.99 - down_s / 21.0  # no certificate: the handover may lose one sample of 0.1 s
 
 
 @pytest.mark.long

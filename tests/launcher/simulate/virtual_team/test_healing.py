@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import math
 import re
 
 import pytest
 
 from launcher.review.judging.report import measure
 from planning.environment import Environment
-from tests.campaigns.healing import CASES, RING, Case, fault, simulate_case
+from tests.campaigns.healing import CASES, RING, STRIKES_S, Case, fault, simulate_case
 from tests.further import further
 
 OTHERS = ("no_scanners", "door_shuts", "own_policy", "dead_in_door", "storeys", "too_few", "4_jackal_dies")
@@ -61,9 +62,8 @@ def test_with_a_second_chain_a_death_causes_no_break_above_two_seconds():
 @pytest.mark.long
 @pytest.mark.parametrize("seed", [0, *further(1, 2)])
 def test_a_spare_stays_far_enough_from_a_standing_tag_to_turn_round_and_close_a_gap(seed):
-    """The wreck may leave too little room at the corner. The spare then has to set off round the ring."""
-    outcome = simulate_case("2_jackal_dies", seed)
-    (y_m,) = (one.positions[:, 1] for one in outcome.trace.trails if one.peer == "robot2")
-    assert not outcome.failures
-    assert y_m.min() < 4.5, "the spare has turned round, and has come to the wreck"
-    assert outcome.healed_s <= CASES["2_jackal_dies"].within_s or y_m[-1] > 8.0
+    healed_s, failures, trace = simulate_case("2_jackal_dies", seed)
+    (spare,) = (trail for trail in trace.trails if trail.peer == "robot2")
+    assert not failures
+    assert 0.0 < healed_s <= CASES["2_jackal_dies"].within_s
+    assert math.dist(spare.position_at(STRIKES_S + 1.0), (1.2, 11.0)) > 2.2
