@@ -346,7 +346,7 @@ export class OperatorConsole {
     this.offerRestart();
     this.questions.show(this.may.includes("order") ? this.revisions.at(latest.time_s) : [], rooms);
     showLinks(part("links"), shown);
-    const mayOrder = this.may.includes("order") && !this.ended;
+    const mayOrder = this.source !== "recording" && !this.ended;
     showOrders(part("standing"), shown, rooms, mayOrder ? (listed) => this.choose(ending(listed)) : null);
     const pick = (/** @type {Peer} */ peer, /** @type {HTMLElement} */ button) => {
       const box = button.getBoundingClientRect();

@@ -23,6 +23,9 @@ const PERSON_PX = 12;
 /** Least width with which a break or a time of doubtful contact is drawn, however short it is. */
 const LEAST_PX = 3;
 
+/** The peers need this long to start and to hear each other. A lack of contact until then is not drawn. */
+const STARTS_S = 2;
+
 /** A region of this radius fills its row. */
 const FULL_M = 5;
 
@@ -265,7 +268,8 @@ function spellsOf(changes, person, span) {
     if (last?.standing === standing) last.to_s = to_s;
     else spells.push({ standing, from_s, to_s });
   }
-  return spells;
+  const isStarting = spells.length > 1 && spells[0].standing === "broken" && spells[0].to_s < STARTS_S;
+  return isStarting ? spells.slice(1) : spells;
 }
 
 /** The radius of the largest region of a person who is inside; null: there is none. @param {Moment} moment */

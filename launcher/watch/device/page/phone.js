@@ -120,8 +120,8 @@ class Phone {
       talks,
       Boolean(progress),
     );
-    const isSilent = !advice && !this.talk.capacity; // the last signal would stay for some seconds
-    showMeter(isSilent ? null : this.signal, this.talk.capacity?.route.length === 0);
+    // Without advice the radio is silent, and its last signal is out of date.
+    showMeter(advice ? this.signal : null, this.talk.capacity?.route.length === 0);
     this.leaving.show(advice);
     this.checks.show();
     this.talk.show();

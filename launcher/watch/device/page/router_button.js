@@ -7,18 +7,20 @@ import { part, setText } from "./lists.js";
 /** The button stays for this long after the request has ended, because unpacking a radio takes both hands. */
 const STAYS_MS = 20000;
 
+/** The person's peer looks for these words (agents/leader/advice/router_taps.py). @param {string} router */
+const confirmationOf = (router) => `I have put ${router} down.`;
+
 export class RouterButton {
   #router = "";
   #asked_ms = -Infinity;
-  #confirmed = { router: "", at_ms: -Infinity };
+  #talk;
 
   /** @param {Talk} talk */
   constructor(talk) {
+    this.#talk = talk;
     part("router").onclick = () => {
-      // The person's peer looks for these words (agents/leader/advice/router_taps.py).
-      talk.write("text", `I have put ${this.#router} down.`);
-      [this.#confirmed, this.#asked_ms] = [{ router: this.#router, at_ms: performance.now() }, -Infinity];
-      part("router").hidden = true;
+      talk.write("text", confirmationOf(this.#router));
+      this.show("");
     };
   }
 
@@ -29,11 +31,19 @@ export class RouterButton {
    */
   show(router) {
     const now_ms = performance.now();
-    const isDone = router === this.#confirmed.router && now_ms < this.#confirmed.at_ms + STAYS_MS;
-    const isAsked = Boolean(router) && !isDone;
-    if (isAsked) [this.#router, this.#asked_ms] = [router, now_ms];
+    const isAsked = Boolean(router) && !this.#isDown(router);
+    if (isAsked) {
+      this.#router = router;
+      this.#asked_ms = now_ms;
+    }
     setText(part("router"), `Tap when ${this.#router} is down`);
-    part("router").hidden = now_ms > this.#asked_ms + STAYS_MS;
+    part("router").hidden = now_ms > this.#asked_ms + STAYS_MS || this.#isDown(this.#router) || this.#talk.isOver;
     return isAsked;
+  }
+
+  /** Whether the person has confirmed a router. The texts say so after a reload too. @param {string} router */
+  #isDown(router) {
+    const own = this.#talk.lines.filter(({ state }) => state !== "received" && state !== "refused");
+    return own.some(({ text }) => text === confirmationOf(router));
   }
 }

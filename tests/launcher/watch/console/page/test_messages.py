@@ -9,8 +9,17 @@ import pytest
 from msgspec import structs
 from playwright.sync_api import Page, expect
 
-from launcher.watch.console.frames import CapacityFrame, EndedFrame, MessagesFrame, OwnerFrame, TextLine, TextsFrame
+from launcher.watch.console.frames import (
+    CapacityFrame,
+    EndedFrame,
+    MessagesFrame,
+    OwnerFrame,
+    SignalFrame,
+    TextLine,
+    TextsFrame,
+)
 from launcher.watch.console.server import PAGE
+from launcher.watch.console.signal_scale import SignalScale
 from launcher.watch.device.phone_page import FOLDERS
 from protocol.messages import Advice, Envelope
 from tests.launcher.watch.console.page.conftest import serving
@@ -201,6 +210,31 @@ def test_a_mayday_that_has_waited_in_the_page_states_its_age(page: Page, tmp_pat
         tell(page, OwnerFrame(mission="first"), TextsFrame(lines=()))
         (call,) = page.evaluate("written")
         assert call["age_s"] == pytest.approx(1.5, abs=0.25), "the page looks at its call five times a second"
+
+
+def test_a_router_that_is_down_is_not_asked_for_again_after_a_reload(page: Page, tmp_path: Path) -> None:
+    asking = OwnerFrame(mission="first"), TextsFrame(lines=()), advising(structs.replace(GO, put_down="spare"))
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        open_page(page, door.address)
+        tell(page, *asking)
+        page.get_by_role("button", name="Tap when spare is down").click()
+        page.reload()  # before the radio has taken the confirmation
+        page.clock.run_for(10)
+        tell(page, *asking)
+        assert written(page) == ["I have put spare down."]
+        expect(page.locator("#title")).to_have_text("Go on")
+        expect(page.locator("#router")).to_be_hidden()
+
+
+def test_no_bars_stand_beside_a_silent_radio(page: Page, tmp_path: Path) -> None:
+    strong = SignalFrame(scale=SignalScale.of(-85.0), radio="base", signal_dbm=-30.0)
+    with serving(Advising(), tmp_path / "address", FOLDERS) as door:
+        open_page(page, door.address)
+        tell(page, OwnerFrame(mission="first"), strong, advising(structs.replace(GO, valid_for_s=1.0)))
+        expect(page.locator("#bars .lit")).to_have_count(5)
+        page.clock.run_for(1000)
+        expect(page.locator("#detail")).to_contain_text("Your radio is silent")
+        expect(page.locator("#bars .lit")).to_have_count(0)
 
 
 def test_the_console_sends_no_text_into_the_next_mission(page: Page, tmp_path: Path) -> None:
