@@ -89,10 +89,7 @@ def outcome_of(order: Instruction, reply: OrderReply) -> Outcome:
 
 
 def _awaited(order: Instruction, reply: OrderReply) -> list[str]:
-    """Return the robots that have to act on an order, but have not confirmed it.
-
-    The console's ``standing_orders.js`` has the same rule.
-    """
+    """Return the robots that have to act on an order, but have not confirmed it."""
     if order.robot is not None and order.what in ("hold", "go", "go_on"):
         return [voter for voter in reply.unconfirmed if voter == order.robot]
     if order.what in ("hold", "close"):
