@@ -92,6 +92,8 @@ done | sudo tee /etc/sightline-mesh.neighbours >/dev/null
 
 # Anybody in radio range can join the mesh, and ROS 2 obeys every node that it discovers. The rules hold in both
 # directions, because a stranger could answer whatever a node sends. The first two lines replace the former rules.
+# This host's own nodes may discover each other by multicast on this adapter. With a TTL of 0, Linux delivers such a
+# packet only within the host. It also drops every packet from outside that claims this host's address.
 sudo tee /etc/sightline-mesh.nft >/dev/null <<END
 table inet sightline_mesh
 delete table inet sightline_mesh
@@ -105,10 +107,12 @@ table inet sightline_mesh {
     }
     chain incoming {
         type filter hook input priority filter
+        iifname "$card" ip saddr $address ip daddr 224.0.0.0/4 accept
         iifname "$card" jump mesh
     }
     chain outgoing {
         type filter hook output priority filter
+        oifname "$card" ip daddr 224.0.0.0/4 ip ttl set 0 accept
         oifname "$card" jump mesh
     }
     chain forwarded {

@@ -77,3 +77,45 @@ def test_an_option_opens_further_ports_until_the_script_is_called_without_it(net
 
     raise_firewall(network, tmp_path / "second")
     assert_reaches(network, STRANGER, ROBOT, TEAM)
+
+
+ANNOUNCE = """
+import select, socket, sys
+group, own = socket.inet_aton("239.255.0.1"), socket.inet_aton(sys.argv[1])
+node = socket.socket(type=socket.SOCK_DGRAM)
+node.bind(("", 7399))
+node.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, group + own)
+node.setsockopt(socket.IPPROTO_IP, socket.IP_MULTICAST_IF, own)
+print("joined", flush=True)
+input()
+node.sendto(b"", ("239.255.0.1", 7399))
+print("sent", flush=True)
+input()
+while select.select([node], [], [], 0.2)[0]:
+    print(node.recvfrom(1)[1][0])
+"""
+"""A node that announces itself to the multicast group of DDS, and prints the addresses that it has heard there."""
+
+
+def discover(network):
+    """The hosts that the stranger has heard, and those that the robot has heard."""
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
+    with contextlib.ExitStack() as ends:
+        commands = [
+            network.command(host, sys.executable, "-Ic", ANNOUNCE, f"10.77.0.{host}") for host in (STRANGER, ROBOT)
+        ]
+        nodes = [ends.enter_context(subprocess.Popen(command, **pipes)) for command in commands]
+        for step in "joined\n", "sent\n":
+            assert [node.stdout.readline() for node in nodes] == [step, step]
+            for node in nodes:
+                print(file=node.stdin, flush=True)
+        return [{int(address.rpartition(".")[2]) for address in node.stdout} for node in nodes]
+
+
+def test_multicast_reaches_the_robots_own_nodes_and_does_not_cross_the_mesh(network, tmp_path):
+    # The node chooses its adapter by the address, which the cable has too.
+    subprocess.run(network.command(ROBOT, "ip", "address", "flush", "dev", f"to{BASE}"), check=True)
+    assert discover(network) == [{STRANGER, ROBOT}, {STRANGER, ROBOT}]
+
+    raise_firewall(network, tmp_path)
+    assert discover(network) == [{STRANGER}, {ROBOT}]
