@@ -1,8 +1,8 @@
 """Tells which hits of a scan are on teammates, people or the base station. Such hits do not belong in the map.
 
 Finding the person in a scan is also useful by itself. A range has no direction, and a scan does not tell people apart.
-But if exactly one body stands at the range just measured, that body is the person. This gives the person's position
-across the width of a corridor.
+But if exactly one body stands at the range just measured, and nobody else's range explains it, that body is the person.
+This gives the person's position across the width of a corridor.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from agents.belief.locating.announced_place import AnnouncedPlace
 from agents.belief.locating.lying_detector import BODY_M
 from agents.belief.locating.shared_estimate import SharedEstimate
 from agents.belief.team.latest_reports import LatestReports
+from agents.belief.tracking.sightings import SeenPerson
 from agents.core.briefing import Person, Rates, Team
 from agents.core.radio import Radio
 from agents.driver import patience_s
@@ -151,36 +152,28 @@ class KnownBodies:
         runs, widths_m = find_runs(hits, STEP_M)
         return np.asarray((widths_m <= LEGS_M)[runs] & (now_s <= self._begun_s + KIT_STARTS_S))
 
-    def find_person(self, origin: Point, hits: Floats, now_s: float) -> Point | None:
-        """Return the person's centre; None unless exactly one body is at the range that this robot has just measured.
+    def find_person(self, origin: Point, hits: Floats, now_s: float) -> SeenPerson | None:
+        """Return the nearest person whom a scan shows beyond doubt, or None.
 
-        Among several persons, this method looks for the nearest.
+        Exactly one body has to be at the range that this robot has just measured, and no other person may explain it.
 
         Args:
             origin: the origin of the rays; metres, map frame.
             hits: (m, 2) in the order of their rays, without those that the map or the team explain.
             now_s: the present time.
         """
-        fresh = [(own, one.person) for one in self._persons if (own := _fresh_range(one, now_s)) is not None]
-        if not fresh or not len(hits):
-            return None
-        own, person = min(fresh, key=lambda one: one[0].range_m)
-        if own.range_m > FARTHEST_M:
-            return None
-
-        runs, widths_m = find_runs(hits, STEP_M)
-        radius_m = person.radius_m
-        counts = np.bincount(runs)
-        arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
-        # On average, the hits on a disc are nearer than its centre by π/4 of its radius.
-        centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
-
-        fits = np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= _slack_m(person, own, now_s)
-        found = centres[fits & (counts > 1) & (widths_m <= WIDEST_M)]
-        if not len(found) or np.ptp(found, axis=0).max() > WIDEST_M:  # two legs are one body
-            return None
-        x, y = found.mean(axis=0).round(3).tolist()
-        return x, y
+        ranged = [(own, located) for located in self._persons if (own := _fresh_range(located, now_s)) is not None]
+        for own, located in sorted(ranged, key=lambda pair: pair[0].range_m):
+            if own.range_m > FARTHEST_M or not len(hits):
+                break
+            centres = _find_centres(origin, hits, located.person.radius_m)
+            centres = centres[_fit_range(centres, located.person, own, now_s)]
+            if not len(centres) or np.ptp(centres, axis=0).max() > WIDEST_M:  # two legs are one body
+                continue
+            if not any(_may_explain(other, centres, now_s) for other in self._persons if other is not located):
+                x, y = centres.mean(axis=0).round(3).tolist()
+                return SeenPerson(located.person.name, (x, y))
+        return None
 
 
 def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequence[Mover]) -> Bools:
@@ -227,6 +220,37 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
         off_m = np.abs(np.hypot(*(hits - own.anchor).T) - own.range_m)
         near &= off_m <= _slack_m(person, own, now_s) + person.radius_m + strides_m
     return near if radius_m <= SURE_M else np.asarray(near & (widths_m <= WIDEST_M)[runs])
+
+
+def _find_centres(origin: Point, hits: Floats, radius_m: float) -> Floats:
+    """The centres (b, 2) of the bodies or legs that a scanner at the origin has hit at (m, 2), m ≥ 1."""
+    runs, widths_m = find_runs(hits, STEP_M)
+    counts = np.bincount(runs)
+    arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
+    # On average, the hits on a disc are nearer than its centre by π/4 of its radius.
+    centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
+    return np.asarray(centres[(counts > 1) & (widths_m <= WIDEST_M)])
+
+
+def _fit_range(centres: Floats, person: Person, own: TimedRange, now_s: float) -> Bools:
+    """Which centres (b, 2) are as far from the anchor of a range as the person may be by now."""
+    return np.asarray(np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= _slack_m(person, own, now_s))
+
+
+def _may_explain(located: LocatedPerson, centres: Floats, now_s: float) -> bool:
+    """Whether a person may be at any of some centres (b, 2), by this robot's last range or by their announcement."""
+    person = located.person
+    if isinstance(located.source, AnnouncedPlace):
+        latest = located.source.latest
+        if latest is None or now_s > latest[1] + TAG_SILENCE_S:
+            return False
+        slack_m = SCATTER_M + person.pose_error_m + person.speed_m_s * (now_s - latest[1] + OLD_S)
+        return bool((np.hypot(*(centres - latest[0]).T) <= slack_m).any())
+
+    own = located.own_range()
+    if own is None or now_s > own.time_s + (TAG_SILENCE_S if located.wears_tag else FRESH_S):
+        return False
+    return bool(_fit_range(centres, person, own, now_s).any())
 
 
 def _fresh_range(located: LocatedPerson, now_s: float) -> TimedRange | None:

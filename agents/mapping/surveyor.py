@@ -18,6 +18,7 @@ from typing import Final, NamedTuple, Protocol
 import numpy as np
 
 from agents.belief.tracking.empty_floor import EmptyFloor
+from agents.belief.tracking.sightings import SeenPerson
 from agents.core.briefing import MATCHED_M, RobotTraits
 from agents.core.frames import composed
 from agents.core.role import Effect, Event, Publish, Scanned, Woken
@@ -64,7 +65,7 @@ class ScanningRobot(Protocol):
     """The part of a robot's body that is used here."""
 
     state: State | None
-    person_at: Point | None
+    seen_person: SeenPerson | None
 
 
 class _Published(NamedTuple):
@@ -175,7 +176,8 @@ class Surveyor:
         walls = self._tables.plan_walls
         others = TeamBodies(team[kept], self._bodies.radii_m[kept])
         self._view.see(scan, now_s, mapped=~kinds.on_open_floor, known=known, walls=walls, team=others, floor_m=floor_m)
-        self._robot.person_at = self._bodies.find_person(scan.origin, scan.hits[~(kinds.explained | on_team)], now_s)
+        unexplained = scan.hits[~(kinds.explained | on_team)]
+        self._robot.seen_person = self._bodies.find_person(scan.origin, unexplained, now_s)
 
         stands = self._robot.state is not None and self._robot.state.velocity == (0.0, 0.0)
         has_news = self._told or np.count_nonzero(~(kinds.explained | known)) > LEAST_OCCUPIED

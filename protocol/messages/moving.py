@@ -174,8 +174,10 @@ class State(MessageBody, frozen=True, kw_only=True, tag="state"):
     """The latest revision of the map that the sender has."""
     person_at: Point | None = None
     """The robot's guess of the person's position: an object in its last laser scan whose distance matches the radio
-    range to the person. Null if no object matches, or several do. The guess does not narrow the region in
-    ``estimate``."""
+    range to the person. Null if no object matches, if several do, or if the object matches another person too. The
+    guess does not narrow the region in ``estimate``."""
+    person: Name | msgspec.UnsetType = msgspec.UNSET
+    """The person whom ``person_at`` is about. The field is missing if that person has no name, or there is no guess."""
     driving: DrivingReport | None = None
     """What the robot is doing, and what limits its speed. Null for the base station, and if the scenario sets
     ``planning.motion`` to ``"stages"``."""

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Callable
-from typing import Final, Protocol
+from typing import Final, NamedTuple, Protocol
 
 import numpy as np
 
@@ -42,23 +42,30 @@ STANDS_M_S: Final = 0.3
 """A fitted speed below this is noise, and the person counts as standing."""
 
 
-class Watcher(Protocol):
-    """The robot of this peer, which tells where its scanner sees the person."""
+class SeenPerson(NamedTuple):
+    """A person whom a robot's scan shows, and their centre in metres in the map frame."""
 
-    person_at: Point | None
+    name: str
+    position: Point
+
+
+class Watcher(Protocol):
+    """The robot of this peer, which tells whom its scanner sees."""
+
+    seen_person: SeenPerson | None
 
 
 class Sightings:
     """Collects the recent sightings of one person.
 
     Args:
+        person: the person's name.
         speed_m_s: the person's top speed.
-        counts: returns whether a sighting at a position and a time may be this person.
     """
 
-    def __init__(self, speed_m_s: float, counts: Callable[[Point, float], bool] = lambda *_: True) -> None:
+    def __init__(self, person: str, speed_m_s: float) -> None:
+        self._person = person
         self._speed_m_s = speed_m_s
-        self._counts = counts
         self._seen: deque[tuple[float, float, float]] = deque(maxlen=64)
         self._last: dict[str, Point] = {}
         self._own: Watcher | None = None
@@ -72,15 +79,14 @@ class Sightings:
 
     def look(self, now_s: float) -> None:
         """Note what this peer's own scanner shows."""
-        if self._own is not None:
-            self.note("", self._own.person_at, now_s)
+        if self._own is not None and self._own.seen_person is not None:
+            self.note("", self._own.seen_person, now_s)
 
-    def note(self, robot: str, position: Point | None, now_s: float) -> None:
-        """Note where a robot sees the person, metres. A robot repeats that until its next scan; repeats are ignored."""
-        if position is not None and position != self._last.get(robot):
-            self._last[robot] = position
-            if self._counts(position, now_s):
-                self._seen.append((now_s, *position))
+    def note(self, robot: str, seen: SeenPerson, now_s: float) -> None:
+        """Note a robot's sighting, if it is of this person. Its repetitions until the robot's next scan are ignored."""
+        if seen.name == self._person and seen.position != self._last.get(robot):
+            self._last[robot] = seen.position
+            self._seen.append((now_s, *seen.position))
 
     def empty_floor(self, now_s: float) -> EmptyFloor | None:
         """The last scan of this peer, if it is fresh.

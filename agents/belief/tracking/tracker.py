@@ -35,7 +35,7 @@ from agents.belief.tracking.late_steps import LateSteps
 from agents.belief.tracking.likely_place import ON_TIME_S, LikelyPlace, find_likely_place
 from agents.belief.tracking.observations import Observations
 from agents.belief.tracking.particle_filter import ParticleFilter
-from agents.belief.tracking.sightings import Sightings
+from agents.belief.tracking.sightings import SeenPerson, Sightings
 from agents.belief.tracking.standing import WINDOW_S, StandingWatch
 from agents.belief.tracking.target import Glance, Target
 from agents.belief.tracking.track import ParticleTrack
@@ -43,6 +43,7 @@ from agents.core.briefing import Person, PlanningChoices, Ranging, Team
 from agents.core.periodic import EARLY_S
 from agents.core.role import Effect, Event, Heard, Woken
 from planning.arrays import Floats
+from protocol.keys import AGENT
 from protocol.messages import Envelope, EstimateReport, Point, State, Steps
 
 DRIFT_OVER_S: Final = 2.0
@@ -171,8 +172,7 @@ class RangedTracker:
         self._finds_standing = planning.motion == "steering"
         self.hears = frozenset({"state"} if team.envelope.scanner or team.envelope.has_driver else ())
         self.hears |= {"steps", "estimate"} if person.has_steps else set()
-        # If there is only one person, the body that a scanner reports can be nobody else.
-        self.sightings = Sightings(person.speed_m_s, self._may_be_at if len(team.persons) > 1 else lambda *_: True)
+        self.sightings = Sightings(person.name, person.speed_m_s)
 
         self._supply = FilterSupply(person.name, tables)
         self._space = self._supply.wanted.world.free.space
@@ -197,7 +197,9 @@ class RangedTracker:
         self._supply.note(event)
 
         if isinstance(event, Heard) and isinstance(state := event.envelope.body, State):
-            self.sightings.note(event.envelope.sender, state.person_at, now_s)
+            if state.person_at is not None:
+                seen = SeenPerson(state.person or AGENT, state.person_at)
+                self.sightings.note(event.envelope.sender, seen, now_s)
         elif isinstance(event, Woken):
             self._observations.own_position = None if event.lost else event.position
             self.sightings.look(now_s)

@@ -17,6 +17,7 @@ from agents.belief.team.direction import Direction, Directive
 from agents.belief.team.latest_reports import PassOn
 from agents.belief.team.self_report import SelfReport
 from agents.belief.team.standing_orders import StandingOrders
+from agents.belief.tracking.sightings import SeenPerson
 from agents.core.briefing import Rates, RobotTraits
 from agents.core.naming import PERSONS, Naming
 from agents.core.periodic import EARLY_S, Rhythm
@@ -25,6 +26,7 @@ from agents.core.role import Effect, Event, Heard, Record, Woken
 from agents.core.wording import describe_braking, describe_hold_up, describe_late_odometry, describe_straying
 from agents.hardware.troubles import Troubles
 from agents.robot.steering.control_step import DriverSeat, PartView
+from protocol.keys import AGENT
 from protocol.messages import Gap, MapRevision, Point, RobotTask, State
 
 JOINS_S: Final = 1.5
@@ -80,8 +82,8 @@ class SteeredRobot:
         """The robot's last report; None while it has no pose."""
         self.said: State | None = None
         """The robot's last report, even if the robot has no pose."""
-        self.person_at: Point | None = None
-        """Where the robot's last scan shows the person."""
+        self.seen_person: SeenPerson | None = None
+        """The person whom the robot's last scan shows."""
         self._name = name
         self._seat = seat
         self._direction = direction
@@ -135,12 +137,14 @@ class SteeredRobot:
         self._steered_s = now_s
         has_braked_well = self.said is None or self.said.brakes_m_s2 is None
         has_begun = state.mode == "retreating" or tasks or (latest is not None and latest.decision)
+        seen = self.seen_person
         self.said = state = structs.replace(
             state,
             mode=state.mode if has_begun else "waiting",
             obeying=None if latest is None else latest.authority,
             map_revision=self._revision(),
-            person_at=self.person_at,
+            person_at=None if seen is None else seen.position,
+            person=UNSET if seen is None or seen.name == AGENT else seen.name,
             passed_on=self._pass_on(now_s),
             heading_rad=round(woken.heading_rad, 2) if self._has_footprint and woken.heading_rad is not None else None,
         )

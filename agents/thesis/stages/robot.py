@@ -28,6 +28,7 @@ from agents.belief.team.election import AT_ONCE_S, Allegiance
 from agents.belief.team.latest_reports import PassOn
 from agents.belief.team.self_report import SelfReport
 from agents.belief.team.standing_orders import StandingOrders, task_of
+from agents.belief.tracking.sightings import SeenPerson
 from agents.core.briefing import Briefing
 from agents.core.periodic import EARLY_S
 from agents.core.records import LogLine
@@ -113,7 +114,7 @@ class Robot:
 
         self.state: State | None = None
         """The robot's present state, as last reported or ready to be reported."""
-        self.person_at: Point | None = None
+        self.seen_person: SeenPerson | None = None
         """Always None: this robot has no scanner that could show the person."""
 
         self._name = name

@@ -1,10 +1,13 @@
 """The legs of people stay out of the map."""
 
+from dataclasses import replace
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import numpy as np
 import pytest
 
+from agents.belief.locating.announced_place import AnnouncedPlace
 from agents.core.scanned import Scanned
 from agents.mapping.known_bodies import KIT_STARTS_S, KnownBodies, LocatedPerson, _on_person
 from agents.mission import brief
@@ -66,3 +69,31 @@ def test_legs_stay_out_of_the_map_while_the_ranging_kit_starts(now_s, is_spared)
     hits = np.vstack([np.linspace((2.0, -0.2), (2.0, 0.2), 5), np.linspace((-0.5, 2.0), (0.5, 2.0), 20)])
     bodies.on_unranged(hits, 60.0)
     assert bodies.on_unranged(hits, 60.0 + now_s).tolist() == [is_spared] * 5 + [False] * 20
+
+
+def ranged(name, range_m, time_s=5.0):
+    person = replace(brief(MISSION).team.first_person, name=name, speed_m_s=1.3)
+    own = SimpleNamespace(time_s=time_s, anchor=(0.0, 0.0), range_m=range_m, bound_m=0.2)
+    return LocatedPerson(person, None, lambda: own)
+
+
+def announcing(name, position):
+    person = replace(brief(MISSION).team.first_person, name=name)
+    return LocatedPerson(person, Mock(AnnouncedPlace, latest=(position, 5.0)), lambda: None)
+
+
+@pytest.mark.parametrize(
+    ("persons", "name"),
+    [
+        pytest.param([ranged("anna", 3.0, time_s=4.0), ranged("ben", 3.0)], "ben", id="only one tag answers"),
+        pytest.param([ranged("anna", 2.0), ranged("ben", 3.0)], "ben", id="the nearer person is in no scan"),
+        pytest.param([ranged("anna", 3.1), ranged("ben", 3.0)], None, id="two ranges explain the body"),
+        pytest.param([ranged("anna", 3.0), announcing("ben", (3.0, 0.1))], None, id="somebody says to be there"),
+        pytest.param([ranged("anna", 3.0), announcing("ben", (0.0, 3.0))], "anna", id="somebody says to be elsewhere"),
+    ],
+)
+def test_a_body_is_a_persons_only_if_nobody_else_explains_it(persons, name):
+    told = brief(MISSION)
+    bodies = KnownBodies(told.team, told.rates, told.radio, "robot1", None, persons)
+    seen = bodies.find_person((0.0, 0.0), np.linspace((2.85, -0.15), (2.85, 0.15), 7), 5.0)
+    assert (seen and seen.name) == name

@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from agents.belief.tracking.empty_floor import EmptyFloor
-from agents.belief.tracking.sightings import Sightings
+from agents.belief.tracking.sightings import SeenPerson, Sightings
 from agents.robot.steering.person_forecast import rank_paths
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
@@ -36,11 +36,11 @@ def test_floor_is_empty_only_where_the_scan_would_show_legs(place, is_empty):
 
 
 def test_a_person_who_vanishes_may_have_turned_where_they_were_last_seen():
-    sightings = Sightings(1.3)
+    sightings = Sightings("agent", 1.3)
     sightings.scanned = scan_of
     assert sightings.empty_floor(0.5) is None, "no scanner has shown this person yet"
     for step in range(6):
-        sightings.note("robot1", (3.5 + 0.12 * step, 0.8), 0.1 * step)
+        sightings.note("robot1", SeenPerson("agent", (3.5 + 0.12 * step, 0.8)), 0.1 * step)
     track = sightings.rewind(sightings.track(0.75))
     assert (track.time_s, *track.places.mean(axis=0)) == pytest.approx((0.5, 4.1, 0.8), abs=0.02)
     later = track.places + track.velocities
