@@ -17,13 +17,12 @@ from agents.robot.perception.body import SteeredBody
 from agents.robot.steering.lanes import keep_to_lanes, leave_wall
 from agents.robot.steering.snapshot import Snapshot
 from agents.robot.steering.stairs import LocalPath, localise, nearest_goal
-from agents.robot.steering.wide_line import find_berths, swing_wide
 from planning.arrays import Floats
 from planning.guard.limits import door_margin
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import head, length, walk, walk_points
-from planning.segments import NO_CAPSULES, find_clear, gaps_to_capsules
+from planning.segments import find_clear, gaps_to_capsules
 from planning.steering.narrows import measure_slimmer_m
 from planning.steering.rollouts import STEP_S, STEPS
 from planning.steering.routes import KNOT_M, Room, pace_route, relax_band
@@ -222,10 +221,8 @@ class CourseKeeper:
         route = route[: max(int(outside[0]), 1)] if len(outside) else route
 
         rest_m = local.rest_m + length_m - float(along_m[len(route) - 1])
-        inside_arcs = NO_CAPSULES
         if leaving is None:
             route = centre_route(route, clearances, clear_m + ROOM_M)
-            route, inside_arcs = swing_wide(route, find_berths(snapshot), clearances, clear_m + ROOM_M)
             route = _round_off(route, clearances, body)
 
         # Find the speeds that the route allows. A lane is near its wall, but it is no door.
@@ -243,8 +240,7 @@ class CourseKeeper:
             whole = np.vstack([whole[:-1], snapshot.floor.routes.nearest(route[-1])])
 
         cell_m = min(WAY_CELL_M, body.door_m)
-        avoided = np.vstack([obstacles, inside_arcs])
-        ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, avoided), *clearances[1:3], cell_m
+        ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles), *clearances[1:3], cell_m
         least_m = min(_measure_ahead_m(route, clearances)[:NEAREST_POINTS], default=math.inf)
         narrowest_m = max(least_m + measure_slimmer_m(body), body.door_m)
         course = Course(whole, route, inwards, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
