@@ -17,7 +17,6 @@ import msgspec
 
 from agents.core.briefing import (
     CHARGE_S,
-    MATCHED_M,
     POSE_AGE_S,
     Briefing,
     Person,
@@ -27,6 +26,7 @@ from agents.core.briefing import (
     RobotTraits,
     RouterTraits,
     Team,
+    matched_error_m,
 )
 from agents.core.manners import Manners
 from agents.core.naming import Naming
@@ -213,14 +213,10 @@ SCANNED_M: Final = 0.16
 
 
 def margin_of(pose_error_m: float, tracking_error_m: float, *, scanner: bool, pose_noise_m: float = 0.0) -> float:
-    """Return how far a robot's body may be from its path, in metres.
-
-    Near walls, a scanner corrects the drift and the jumps of the robot's pose. It cannot correct the noise between two
-    scans.
-    """
+    """Return how far a robot's body may be from its path, in metres."""
     if not scanner:
         return pose_error_m + tracking_error_m
-    return max(min(pose_error_m, max(MATCHED_M, 3.0 * pose_noise_m)) + tracking_error_m, SCANNED_M)
+    return max(matched_error_m(pose_error_m, pose_noise_m) + tracking_error_m, SCANNED_M)
 
 
 class RobotBuild(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):

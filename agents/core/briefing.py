@@ -54,6 +54,14 @@ holds for 99.9 % of the published ranges with a line of sight. The bound for the
 ranges that pass through the body (:mod:`agents.simulated.building_ranges`)."""
 
 
+def matched_error_m(pose_error_m: float, pose_noise_m: float) -> float:
+    """Greatest error of a pose towards nearby walls, for a robot with a scanner.
+
+    Scan matching corrects the drift and the jumps of the pose. It cannot correct the noise between two scans.
+    """
+    return min(pose_error_m, max(MATCHED_M, 3.0 * pose_noise_m))
+
+
 class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     """What the team knows of one robot."""
 
@@ -98,6 +106,11 @@ class RobotTraits(msgspec.Struct, frozen=True, kw_only=True):
     def box(self) -> Box:
         """The bounding rectangle of the robot's footprint."""
         return Box.around(self.footprint, self.radius_m)
+
+    @property
+    def wall_error_m(self) -> float:
+        """Greatest error of the robot's distance from nearby walls and their corners."""
+        return matched_error_m(self.pose_error_m, self.pose_noise_m) if self.scanner else self.pose_error_m
 
     @property
     def margin_m(self) -> float:

@@ -85,6 +85,10 @@ class HiddenWalker:
         """Near which positions (n, 2) the walker may have been at the last scan: (n,)."""
         return _find_held(self._spare, self._in_nodes(places))
 
+    def list_places(self) -> Floats:
+        """Positions (n, 2) all over the region, at every second node."""
+        return np.asarray(CELL_M * (2.0 * np.argwhere(self._spare[::2, ::2] >= 0.0) - self._in_nodes(np.zeros(2))))
+
     def _in_nodes(self, points: Floats) -> Floats:
         return self._grid.locate(points) - self._first
 

@@ -14,7 +14,14 @@ import pytest
 from agents.hardware.own_layer import OwnLayer
 from agents.hardware.turning_room import TurningRoom
 from agents.leader.reservations import accounts
-from agents.robot.perception import announced_hazards, measured_motion, ranged_hazards, scan_memory, scan_view
+from agents.robot.perception import (
+    announced_hazards,
+    measured_motion,
+    ranged_hazards,
+    scan_memory,
+    scan_view,
+    vanished_walkers,
+)
 from agents.robot.perception.brake_check import BrakeCheck
 from agents.robot.perception.near_zone import NearZone
 from agents.robot.perception.ranged_hazards import RangedHazards
@@ -79,6 +86,12 @@ def _with_a_strip_of_the_landing(patch: pytest.MonkeyPatch) -> None:
 def _with_no_doubt_at_stairs(patch: pytest.MonkeyPatch) -> None:
     """A robot that has taken a passer-by for the person forgets that steps may hide the person."""
     patch.setattr(RangedHazards, "_if_mistaken", lambda *_: ())
+
+
+def _expecting_nobody_back(patch: pytest.MonkeyPatch) -> None:
+    """Whoever goes behind a corner has left at once, by the ranges and by the scans."""
+    for module in (ranged_hazards, vanished_walkers):
+        patch.setattr(module, "may_have_left", lambda *_: True)
 
 
 def _with_trust_in_the_track(patch: pytest.MonkeyPatch) -> None:
@@ -187,7 +200,7 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "no_corners": lambda patch: patch.setattr(Body, "box", property(_without_length)),
     "strip_of_landing": _with_a_strip_of_the_landing,
     "no_doubt_at_stairs": _with_no_doubt_at_stairs,
-    "expects_nobody_back": lambda patch: patch.setattr(ranged_hazards, "may_have_left", lambda *_: True),
+    "expects_nobody_back": _expecting_nobody_back,
     "trusts_track": _with_trust_in_the_track,
     "ground_by_layers": _with_ground_by_layers,
     "jump_over_gate": _with_gates_crossed_only_slowly,

@@ -8,8 +8,9 @@ track.
 
 At the default rate of ranges, a robot may always pass a blind corner at about these speeds:
 
-- 0.2 m/s where a hidden person may come round it (:mod:`agents.robot.perception.hidden_person`), or where the followed
-  agent is a robot and was last heard. That is a Jackal's crawl; a robot that stops at once crawls at 0.5 m/s.
+- 0.2 m/s where a hidden person may come round it (:mod:`agents.robot.perception.hidden_person`), where the scans
+  have lost a walker (:mod:`agents.robot.perception.vanished_walkers`), or where the followed agent is a robot and was
+  last heard. That is a Jackal's crawl; a robot that stops at once crawls at 0.4 m/s.
 - 0.4 m/s where the person was last ranged, if it has no scanner (:mod:`agents.robot.perception.last_place`).
 - 0.8 m/s at other corners that a lost person can have reached. With a scanner, it slows only right at these corners,
   until the person has been lost for 20 s.
@@ -45,8 +46,10 @@ LOST_M: Final = 2.5
 """A person out of sight counts as lost if the region of their possible positions is wider than this."""
 
 CREEP_M: Final = 0.2
-"""Distance that a creeping robot covers in one ranging period. For a crawl, this distance includes the stopping
-distance."""
+"""Distance that a creeping robot covers in one ranging period."""
+
+CRAWL_M: Final = 0.16
+"""Distance that a crawling robot covers from the moment at which somebody appears until it stands."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """Distances from a corner to the points that represent the edge of its *shadow*: the area that the corner hides."""
@@ -81,6 +84,8 @@ class HazardFinder(ABC):
         self._person = person
         self._pose_error_m = robot.pose_error_m
         self._touch_m = robot.radius_m + person.radius_m + robot.pose_error_m
+        self._matched_m = robot.pose_error_m - robot.wall_error_m
+        """By this much, the robot knows its distance from a corner better than its position."""
         self._speed_m_s = float(person.speed_m_s)
         self._period_s = 1.0 / ranging.rate_hz
         self._creep_m_s = CREEP_M / self._period_s
@@ -138,13 +143,12 @@ class HazardFinder(ABC):
     def _coming_back(self, corners: Floats, behind_m: Floats | float, body: Body) -> Hazard:
         """The hazard of a person who may come round some corners (n, 2) at full speed, from ``behind_m`` behind them.
 
-        The robot may always crawl: at the speed at which it covers :data:`CREEP_M` from the moment at which the person
-        appears until it stands.
+        The robot may always crawl.
         """
-        stops_s = self._period_s + body.stopping_m(0.5 * self._creep_m_s) / (0.5 * self._creep_m_s)
+        crawl_m_s = measure_crawl_m_s(body, self._period_s)
         if self._lies:  # their body reaches out from wherever they get to meanwhile
-            behind_m = behind_m - self._speed_m_s * stops_s
-        return self._walking(corners, self._period_s, behind_m, CREEP_M / stops_s)
+            behind_m = behind_m - self._speed_m_s * CRAWL_M / crawl_m_s
+        return self._walking(corners, self._period_s, behind_m + self._matched_m, crawl_m_s)
 
     def _round_corners(self, near: Vicinity, hidden: Floats, reach_m: float, age_s: float) -> Hazard:
         """The hazard of a person who walks at the robot from any of some hidden positions (n, 2).
@@ -158,6 +162,12 @@ class HazardFinder(ABC):
         edges = (corners + SHADOW_M[:, None, None] * onward).reshape(-1, 2)
         behind_m = np.linalg.norm(edges[:, None] - hidden, axis=2).min(axis=1, initial=math.inf)
         return self._walking(edges, age_s, behind_m)
+
+
+def measure_crawl_m_s(body: Body, unnoticed_s: float) -> float:
+    """The speed at which a robot stands within :data:`CRAWL_M`, if it notices somebody after ``unnoticed_s``."""
+    rough_m_s = 0.5 * CRAWL_M / unnoticed_s
+    return CRAWL_M / (unnoticed_s + body.stopping_m(rough_m_s) / rough_m_s)
 
 
 def _lying(upright: Hazard, position: Point) -> Hazard:

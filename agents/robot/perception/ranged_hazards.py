@@ -6,7 +6,8 @@ hazard would stop it (:mod:`agents.robot.perception.hazards`).
 ====================================  ============================================================================
 the robot                             assumes the person
 ====================================  ============================================================================
-sees the person in its scans          to be there, and to turn round as quickly as people can from the seen speed
+sees the person in its scans          to be there, and to turn round as quickly as people can from the seen speed;
+                                      while that body is doubtful, also to come round the corners
 has just ranged the person            to be anywhere in the set, but no nearer than its own ranges allow, and to
                                       turn round likewise from the speed that these show
 does not range them, but others do    to walk at it at full speed, from the set round the corners that hide them
@@ -28,8 +29,9 @@ clear of every body that it sees. A *hiding place* is a position at which the sc
 avoids only the hiding places that its track of the person suggests.
 
 If the scanner has shown the person before, the floor that the local grid shows free is ruled out. So are the hiding
-places that the person cannot have reached unseen. Two ranges to a worn tag rule out furniture that is nearer than the
-ranges. They also rule out nearer hiding places, unless the person can have stepped there from behind a corner.
+places that the person cannot have reached unseen, and the corners behind which the wearer of a tag cannot have got. Two
+ranges to a worn tag rule out furniture that is nearer than the ranges. They also rule out nearer hiding places, unless
+the person can have stepped there from behind a corner.
 
 In a building, no wall protects the robot from the part of the set that lies beyond a gate, unless its scanner has shown
 the person. Near stairs, that scanner never rules out the positions at the steps and behind them.
@@ -58,7 +60,7 @@ from agents.robot.perception.hidden_person import may_have_left, measure_likely_
 from agents.robot.perception.last_place import LastPlace
 from agents.robot.perception.passers_by import Mover
 from agents.robot.perception.scan_view import ScanView
-from agents.robot.perception.scanned_person import ScannedPerson
+from agents.robot.perception.scanned_person import SLACK_M, ScannedPerson
 from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
@@ -172,8 +174,11 @@ class RangedHazards(HazardFinder):
         # If the scans show the person, they take the place of the set.
         at_stairs = None if is_level else beyond
         if scans is not None and (mover := self._scanned.identify(scans, region, age_s, now_s, at_stairs)) is not None:
-            self._scanned_s = mover.seen_s
             shown = self._scanned.hazards_of(mover, scans, position, now_s)
+            if self._scanned.is_doubtful(mover, now_s):
+                shown += self._if_hidden(case)
+            else:
+                self._scanned_s = mover.seen_s
             return PersonHazards(shown if is_level else (*shown, *self._if_mistaken(case, mover, scans)), mover)
 
         is_within_reach = len(beyond) > 0 or region.is_near(reach_m, position)
@@ -197,6 +202,12 @@ class RangedHazards(HazardFinder):
         region = None if known is None else known[0].shape
         own_m = self._read_own_m(position, now_s)
         return may_be_ranged_on(building, gate, region, heights_m, position, own_m)
+
+    def _if_hidden(self, case: _Case) -> tuple[Hazard, ...]:
+        """The hazards of the person behind a corner, in case the body in the scan is somebody else."""
+        outline = self._outline(case.region)
+        hidden = outline[~case.near.sees(outline)]
+        return tuple(hazard for hazard in self._hidden(case, hidden) if len(hazard.places)) if len(hidden) else ()
 
     def _if_mistaken(self, case: _Case, mover: Mover, scans: ScanView) -> tuple[Hazard, ...]:
         """The hazard of the person near stairs, in case the moving body ``mover`` in the scan is somebody else."""
@@ -255,7 +266,7 @@ class RangedHazards(HazardFinder):
         now_s = case.now_s
         outline = self._outline(case.region)
         seen = near.sees(outline)
-        hidden = () if seen.all() else self._hidden(case, outline[~seen])
+        hidden = () if seen.all() else self._hidden(case, outline[~seen], self._find_reached(case, scans))
 
         is_lost = self._is_lost(region, now_s) if self._is_asked else self._estimate.is_out_of_sight(now_s)
         creeps = case.is_silent and not self._estimate.sees(now_s) and is_lost
@@ -269,6 +280,13 @@ class RangedHazards(HazardFinder):
             return ranged, *hidden
         places = near.position + AROUND if is_inside else places
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
+
+    def _find_reached(self, case: _Case, scans: ScanView | None) -> Floats | None:
+        """The positions (k, 2) behind walls that the person can have reached unseen; None if the scans do not tell."""
+        if scans is None or not case.has_scans or self._lies:
+            return None
+        places = self._scanned.find_reached(scans, case.region, case.age_s, case.now_s)
+        return None if places is None else places[~case.near.sees(places)]
 
     def _narrow(self, case: _Case, scans: ScanView | None, *, only_expected: bool = False) -> Floats | None:
         """The positions (k, 2) in sight, on any level, that the last scan leaves possible; None if it proves nothing.
@@ -369,14 +387,17 @@ class RangedHazards(HazardFinder):
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
 
-    def _hidden(self, case: _Case, outline: Floats) -> tuple[Hazard, ...]:
+    def _hidden(self, case: _Case, outline: Floats, reached: Floats | None = None) -> tuple[Hazard, ...]:
         """The hazards of a person who is lost, or wears a tag, and may be behind a corner.
 
-        The person first has to walk from the outline (n, 2) to a corner.
+        The person first has to walk to a corner from the outline (n, 2), and also from one of the positions ``reached``
+        (k, 2), if those are known.
         """
         corners = case.near.blind_corners(case.reach_m)
         behind_m = case.near.walks_m(corners, outline, 2.0 * case.reach_m)
         behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
+        if reached is not None:
+            behind_m = np.maximum(behind_m, case.near.walks_m(corners, reached, 2.0 * case.reach_m) - SLACK_M)
         corners = np.vstack([corners, case.beyond])
         behind_m = np.append(behind_m, np.zeros(len(case.beyond)))
         nearest_m = np.maximum(behind_m - self._speed_m_s * case.age_s, 0.0)

@@ -1,7 +1,9 @@
 """Finds a ranged person in a robot's own scans, which show them far more exactly than a range does.
 
-If the wrong body is chosen, the person counts as a passer-by, and so still has the right of way. Near stairs, a scan
-may miss the person, so the robot also keeps clear of the positions at which its scanner would not show them.
+The chosen body may be somebody else's, and that must not make the robot faster. If the person is in sight, they then
+count as a passer-by, and so still have the right of way. If they may be behind a corner, the choice is *doubtful*, and
+the robot expects them there too. Near stairs, a scan may miss the person, so the robot also keeps clear of the
+positions at which its scanner would not show them.
 
 A *mover* is a body in the scans that may move (:mod:`agents.robot.perception.passers_by`). The *set* is the feasible
 set: all positions that agree with the team's ranges. Positions are metres in the map frame.
@@ -51,6 +53,12 @@ AHEAD_S: Final = np.array([-0.1, 0.1, 0.3])
 UNSURE_M_S: Final = 0.2
 """Allowance for noise. It is subtracted from the measured speed at which the person moves away from the robot."""
 
+DOUBT_S: Final = 6.0
+"""After a body that fitted the ranges to a worn tag has vanished, any other body has to fit them for this long."""
+
+SURE_S: Final = 1.5
+"""A body is surely the wearer of a tag once it has fitted their ranges for this long, and is not doubtful."""
+
 BEHIND_RAD: Final = 0.6
 """A position is behind a body if their directions from the robot differ by less than this."""
 
@@ -68,7 +76,17 @@ class ScannedPerson:
         self._person = person
         self._estimate = estimate
         self._top_m_s = max(float(person.speed_m_s), WALKS_M_S * has_tag)
+        self._has_tag = has_tag
         self._mover: Mover | None = None
+        self._candidates: list[Mover] = []
+        """The movers that fitted the person when they were last seen."""
+        self._vanished_s = -math.inf
+        """When the scans last showed a candidate that has vanished since."""
+        self._chosen_s = -math.inf
+        """The time of the scan since which the mover has been chosen."""
+        self._sure: tuple[float, Point] | None = None
+        """The last time and position at which the scans surely showed the wearer of a tag. It is None once the area
+        that they can have reached unseen starts from there."""
         self._is_proven = False
         """Whether the set has shown that the chosen mover is the person, near stairs."""
         self._checked_s = -math.inf
@@ -101,11 +119,26 @@ class ScannedPerson:
                 if mover.has_walked or (beyond is not None and _stirs_nearby(mover, sweep))
                 if region.is_near(slack_m, mover.centre) or (beyond is not None and _is_at(mover, beyond, slack_m))
             ]
+            self._note_candidates(fitting, scans, sweep.time_s)
             if self._mover not in fitting:
                 self._mover = fitting[0] if len(fitting) == 1 else None
+                self._chosen_s = sweep.time_s
                 self._is_proven = False
-            self._is_visible |= self._mover is not None
+            if (mover := self._mover) is not None:
+                self._is_visible = True
+                if self._has_tag and mover.seen_s >= self._chosen_s + SURE_S and not self.is_doubtful(mover, now_s):
+                    self._sure = mover.seen_s, mover.centre
         return self._mover
+
+    def is_doubtful(self, mover: Mover, now_s: float) -> bool:
+        """Whether the person may be behind a corner, although a mover fits them.
+
+        A range that needs sight proves that the person is in sight. A worn tag also answers through walls, so its
+        wearer may be another body that was seen together with this mover, and has vanished.
+        """
+        if not self._has_tag:
+            return not self._estimate.sees(now_s)
+        return mover.found_s < self._vanished_s and now_s < self._vanished_s + DOUBT_S
 
     def if_mistaken(self, mover: Mover, scans: ScanView, unshown: Floats, position: Point) -> Floats:
         """The ``unshown`` positions (u, 2) near stairs at which the person may be, if the mover is somebody else.
@@ -116,19 +149,20 @@ class ScannedPerson:
         arms = (unshown - position) @ (1.0, 1.0j)
         arm = complex(*np.subtract(mover.centre, position))
         is_behind = (np.abs(np.angle(arms * arm.conjugate())) < BEHIND_RAD) & (np.abs(arms) > abs(arm) - DEPTH_M)
-        is_alone = all(one is mover or not one.has_walked for one in scans.movers)
-        self._is_proven = is_alone and (self._is_proven or bool(is_behind.all()))
+        self._is_proven = _is_alone(mover, scans) and (self._is_proven or bool(is_behind.all()))
         return unshown[:0] if self._is_proven else unshown[~is_behind]
 
     def hazards_of(self, mover: Mover, scans: ScanView, position: Point, now_s: float) -> tuple[Hazard, ...]:
         """The hazards of the person as the scans show them, for a robot at a position."""
         arms = mover.hits - position
         away_m_s = arms @ mover.velocity / np.maximum(np.hypot(*arms.T), 1e-6) - UNSURE_M_S * (not mover.stands)
-        if not mover.is_one_person(self._person.radius_m):  # somebody else may be in it, and walk in another direction
-            away_m_s[:] = -self._top_m_s
+        is_one_person = mover.is_one_person(self._person.radius_m)
+        top_m_s = self._top_m_s if is_one_person and _is_alone(mover, scans) else max(self._top_m_s, WALKS_M_S)
+        if not is_one_person:  # somebody else may be in it, and walk in another direction
+            away_m_s[:] = -top_m_s
         touch_m = np.full(len(arms), scans.touch_m())
         age_s = scans.age_s(mover.seen_s, now_s)
-        seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, self._top_m_s)
+        seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, top_m_s)
         if mover.stands:
             return (seen,)
 
@@ -172,13 +206,32 @@ class ScannedPerson:
         hidden = outline[near.sees(outline) & ~scans.shows_free(outline, 0.0) & walker.may_be_at(outline)]
         return np.vstack([edge[is_in_set], hidden, beyond[np.hypot(*(beyond - near.position).T) > OVER_HEADS_M]])
 
+    def find_reached(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> Floats | None:
+        """Positions (k, 2) all over the floor that the person can have reached unseen; None if the scans do not tell.
+
+        They do not tell if that floor lies outside the set, because one of the two is then wrong.
+        """
+        if not self._is_visible or (sweep := scans.latest) is None or now_s > sweep.time_s + FRESH_S:
+            return None
+        walker = self._follow_hidden(scans, region, age_s, now_s)
+        places = walker.list_places()
+        return places if walker.time_s == sweep.time_s and shapely.contains_xy(region.shape, *places.T).any() else None
+
     def _follow_hidden(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> HiddenWalker:
         """Update the area that the person can have reached unseen, within the feasible sets.
 
         ``age_s`` is the age of the set ``region``.
         """
         walker = self._hidden = self._hidden or HiddenWalker(scans.grid, self._top_m_s)
-        if scans.watch(walker) and now_s >= self._confined_s + CONFINES_S:
+        if not scans.watch(walker):
+            return walker
+
+        if self._sure is not None:
+            seen_s, centre = self._sure
+            self._sure = None
+            within_m = SLACK_M + self._top_m_s * (walker.time_s - seen_s)
+            walker.confine(lambda places, off_m: np.hypot(*(places - centre).T) <= within_m + off_m)
+        if now_s >= self._confined_s + CONFINES_S:
             self._confined_s = now_s
             walked_m = self._top_m_s * abs(walker.time_s - (now_s - age_s))
             walker.confine(lambda places, off_m: _is_within(places, region, off_m + walked_m))
@@ -195,6 +248,12 @@ class ScannedPerson:
             behind[shapely.dwithin(shapely.points(scans.space.settle_all(behind)), region.shape, slack_m)]
         )
 
+    def _note_candidates(self, fitting: list[Mover], scans: ScanView, time_s: float) -> None:
+        """Take the movers that fit the person in the scan of a time."""
+        missing = [mover for mover in self._candidates if mover.seen_s < time_s and mover not in fitting]
+        self._candidates = fitting + [mover for mover in missing if mover in scans.movers]
+        self._vanished_s = max([self._vanished_s, *(mover.seen_s for mover in missing if mover not in scans.movers)])
+
     def _fits(self, mover: Mover, now_s: float) -> bool:
         """Whether a mover agrees with the robot's last range. Without a recent range, only the chosen mover fits."""
         own = self._estimate.own_range()
@@ -208,6 +267,10 @@ class ScannedPerson:
 
 def _is_within(places: Floats, region: WalkedRegion, distance_m: float) -> Bools:
     return np.asarray(shapely.contains_xy(shapely.buffer(region.shape, distance_m, quad_segs=3), *places.T))
+
+
+def _is_alone(mover: Mover, scans: ScanView) -> bool:
+    return all(other is mover or not other.has_walked for other in scans.movers)
 
 
 def _stirs_nearby(mover: Mover, sweep: Sweep) -> bool:

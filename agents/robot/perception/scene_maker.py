@@ -11,6 +11,7 @@ from agents.robot.perception.body import SteeredBody
 from agents.robot.perception.hazards import HazardFinder
 from agents.robot.perception.passers_by import Mover
 from agents.robot.perception.scan_view import ScanView
+from agents.robot.perception.vanished_walkers import VanishedWalkers
 from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Floats
 from planning.building import Gate
@@ -48,13 +49,17 @@ class SceneMaker:
 
     Args:
         scans: has the robot's last scan.
+        vanished: remembers the walkers who have gone behind corners.
         persons: the persons to keep clear of, by name.
         climb_m_s: the robot's speed on stairs; None if it cannot climb. The map of such a robot has a wall in front of
             the stairs, and the robot takes ramps at the default climbing speed.
     """
 
-    def __init__(self, scans: ScanView, persons: Mapping[str, MindedPerson], climb_m_s: float | None) -> None:
+    def __init__(
+        self, scans: ScanView, vanished: VanishedWalkers, persons: Mapping[str, MindedPerson], climb_m_s: float | None
+    ) -> None:
         self._scans = scans
+        self._vanished = vanished
         self._persons = persons
         self._climb_m_s = climb_m_s
 
@@ -66,14 +71,15 @@ class SceneMaker:
         found = [finder.find(near, body, now_s, None if scans.is_narrow else scans) for finder in present.values()]
         reading = scans.read(near.floor.walls, body)
         persons = [one.body for one in found if one.body is not None]
-        for mover in persons:
-            mover.is_person = True
+        for mover in scans.movers:  # a mover that the scan misses keeps its last name
+            is_missed = scans.latest is not None and mover.seen_s < scans.latest.time_s
+            mover.is_person = mover in persons or (mover.is_person and is_missed)
 
         scene = replace(
             bare,
             walls=reading.walls,
             door_slack_m=reading.door_slack_m,
-            scan=scans.scene(reading, persons, now_s),
+            scan=self._vanished.add_to(scans.scene(reading, persons, now_s), body, now_s),
             persons=[each for one in found for each in one.hazards],
         )
         around = Surroundings(scene, reading.things, tuple(scans.passers_by(persons, now_s)))

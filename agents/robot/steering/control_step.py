@@ -25,6 +25,7 @@ from agents.robot.perception.measured_motion import MotionWatch
 from agents.robot.perception.scan_view import ScanView
 from agents.robot.perception.scene_maker import MindedPerson, SceneMaker
 from agents.robot.perception.strangers import Strangers
+from agents.robot.perception.vanished_walkers import VanishedWalkers
 from agents.robot.perception.vicinity import Vicinity
 from agents.robot.steering.activity import ActivityWatch
 from agents.robot.steering.commander import Command, Commander, Options
@@ -152,7 +153,8 @@ class DriverSeat:
         self._path: Floats | None = None
         """The path to the robot's goal, as of the last period."""
         minded = {person: MindedPerson(one.hazards, one.is_near) for person, one in persons.items()}
-        self._scenes = SceneMaker(self.scans, minded, own.climb_m_s)
+        self._vanished = VanishedWalkers(own, self.scans)
+        self._scenes = SceneMaker(self.scans, self._vanished, minded, own.climb_m_s)
         lookouts = {person: one.lookout for person, one in persons.items()}
         self._snapshots = SnapshotMaker(
             team.base_position, minded, lookouts, self.scans, drives_in_parts=briefing.drives_in_parts
@@ -238,6 +240,7 @@ class DriverSeat:
             scene = replace(scene, fresh_track=self._track.follow(position, motion.state.speed_m_s, now_s))
         state = self._commander.foresee(scene, woken.heading_rad)
         near = Vicinity(floor, position)
+        self._vanished.follow(near, body, now_s)
         if self._drives_in_parts:
             self.strangers.look(part.unheard, None if held.heard is None else held.heard.leader, now_s, part.freed)
             self.teammates.see(self.strangers.sightings)

@@ -6,7 +6,7 @@ import math
 
 from agents.core.briefing import Briefing
 from agents.robot.perception.body import SteeredBody
-from agents.robot.perception.hazards import CREEP_M
+from agents.robot.perception.hazards import CREEP_M, measure_crawl_m_s
 from agents.robot.perception.hidden_person import LEAST_WAIT_S
 from planning.training.driving import Limits
 
@@ -23,7 +23,6 @@ def derive_limits(briefing: Briefing, name: str, *, has_wheels: bool) -> Limits:
     creep_m_s = CREEP_M / ranging_s
     touch_m = robot.radius_m + person.radius_m + robot.pose_error_m
     reach_m = touch_m + body.stopping_m(body.top_m_s) + person.speed_m_s * body.stands_after_s
-    crawl_s = ranging_s + body.stopping_m(0.5 * creep_m_s) / (0.5 * creep_m_s)
 
     return Limits(
         top_m_s=body.top_m_s,
@@ -35,7 +34,7 @@ def derive_limits(briefing: Briefing, name: str, *, has_wheels: bool) -> Limits:
         touch_m=touch_m,
         person_m_s=person.speed_m_s,
         ranging_s=ranging_s,
-        crawl_m_s=CREEP_M / crawl_s,
+        crawl_m_s=measure_crawl_m_s(body, ranging_s),
         creep_m_s=creep_m_s,
         wait_s=max(reach_m / person.speed_m_s, LEAST_WAIT_S),
     )

@@ -14,6 +14,7 @@ from typing import Any, Final, NamedTuple
 
 import numpy as np
 
+from agents.belief.tracking.sightings import SeenPerson
 from agents.core.frames import Place, composed
 from agents.core.scanned import Scanned
 from agents.hardware.checked_scans import checked_scan
@@ -23,6 +24,8 @@ from agents.mapping.map_tables import Atlas
 from agents.mapping.surveyor import Surveyor
 from agents.peer.planners import roadmap_for
 from agents.robot.perception.scan_view import ScanView
+from agents.robot.perception.vanished_walkers import VanishedWalkers
+from agents.robot.perception.vicinity import Vicinity
 from agents.ros2.body_place import BodyPlace
 from agents.ros2.laser import LaserReader
 from agents.ros2.locating.locator import SILENT_S
@@ -117,6 +120,8 @@ class Replay:
         self._place = BodyPlace(options.frame, "the odometry's topic", "")
         self._judge = PoseJudge(plan, robot.traits.pose_error_m)
         self._walls = tables.plan_walls
+        self._floor = tables.steered_floor(next(iter(robot.briefing.team.robots)))
+        self._vanished = VanishedWalkers(robot.traits, self.view)
         self._surveyor = Surveyor(robot.traits, lambda: tables, _Nobody(), self.view, _Report(), lambda *_: None)
 
     def periods(self) -> Iterator[Period]:
@@ -150,6 +155,7 @@ class Replay:
 
         x, y = pose.x_m + self.view.shift[0], pose.y_m + self.view.shift[1]
         heading_rad = pose.heading_rad or 0.0
+        self._vanished.follow(Vicinity(self._floor, (x, y)), body, now_s)
         reading = self.view.read(self._walls, body)
         scene = Scene(
             body=body,
@@ -158,7 +164,7 @@ class Replay:
             is_held=False,
             walls=reading.walls,
             door_slack_m=reading.door_slack_m,
-            scan=self.view.scene(reading, (), now_s),
+            scan=self._vanished.add_to(self.view.scene(reading, (), now_s), body, now_s),
             ground=np.array([(x, y, x, y, HALL_M)]),
         )
 
@@ -206,4 +212,4 @@ class _Report:
     """A stand-in for the report that the surveyor would send to the team."""
 
     state: State | None = None
-    person_at: Point | None = None
+    seen_person: SeenPerson | None = None

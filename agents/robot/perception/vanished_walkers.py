@@ -1,0 +1,149 @@
+"""Remembers the corners behind which a robot's scans have lost a walker, because that walker may come straight back.
+
+The rule asks nobody's name. It holds for a followed person and for a passer-by alike, and no range lifts it. A body
+that comes into sight does not lift it either, because two people can swap places. The memory of a corner ends when the
+robot has seen round that corner, or when the walker can have left (:mod:`agents.robot.perception.hidden_person`).
+
+Furniture can seem to walk in real scans. So a body counts only if it has moved as people do, and vanishes at the edge
+of a corner's *shadow*: the floor that the corner hides. Positions are metres in the map frame.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from typing import Final
+
+import numpy as np
+
+from agents.core.briefing import RobotTraits
+from agents.robot.perception.body import WALKS_M_S
+from agents.robot.perception.hazards import measure_crawl_m_s
+from agents.robot.perception.hidden_person import may_have_left
+from agents.robot.perception.passers_by import WALKED_M, Mover
+from agents.robot.perception.scan_memory import SWEEP_S
+from agents.robot.perception.scan_view import ScanView
+from agents.robot.perception.vicinity import Vicinity
+from planning.arrays import Bools, Floats
+from planning.guard.body import Body
+from planning.guard.scene import Hazard, ScanScene
+from planning.mapping.moved_hits import find_near
+from planning.segments import gaps_to_capsules
+
+RADIUS_M: Final = 0.2
+"""The radius of a walker's body."""
+
+JUMPS_M_S: Final = 1.5 * WALKS_M_S
+"""A mover that is faster than this is no walker: it jumps from one piece of furniture to the next."""
+
+NEXT_STEPS_S: Final = 0.5
+"""A walker has gone behind a corner if their body reaches the edge of its shadow within this time."""
+
+SWEPT_M: Final = 0.5
+"""The robot's own motion may have moved that edge this far beyond the walker since the last scan."""
+
+DOOR_M: Final = 1.5
+"""The corners within this distance of that corner count too, such as the other jambs of a door."""
+
+SAME_M: Final = 1e-6
+
+
+@dataclass(eq=False)
+class _Vanishing:
+    """The last sighting of one walker, and the c corners that may still hide them."""
+
+    seen_s: float
+    position: Floats
+    corners: Floats
+    """(c, 2)"""
+    is_blind: Bools
+    """(c,): which corners hide something from the robot now."""
+
+
+class VanishedWalkers:
+    """The walkers who have lately gone out of one robot's scans behind a corner.
+
+    Args:
+        robot: the robot's traits.
+        scans: has the robot's movers.
+    """
+
+    def __init__(self, robot: RobotTraits, scans: ScanView) -> None:
+        self._scans = scans
+        self._touch_m = robot.radius_m + RADIUS_M + robot.wall_error_m
+        self._walkers: list[Mover] = []
+        self._vanishings: dict[Mover, _Vanishing] = {}
+
+    def follow(self, near: Vicinity, body: Body, now_s: float) -> None:
+        """Note the walkers that the last scan misses, and forget what is over. Call this in every control period."""
+        if (sweep := self._scans.latest) is None:
+            return
+        reach_m = self._touch_m + body.stopping_m(body.top_m_s) + WALKS_M_S * (body.stands_after_s + SWEEP_S)
+
+        self._walkers = [mover for mover in self._scans.movers if mover in self._walkers or self._walks(mover)]
+        for mover in self._walkers:
+            if mover.seen_s == sweep.time_s:
+                self._vanishings.pop(mover, None)
+            elif mover not in self._vanishings and math.hypot(*mover.velocity) < JUMPS_M_S:
+                self._vanishings[mover] = _note_vanishing(mover, near)
+
+        self._vanishings = {
+            mover: vanishing
+            for mover, vanishing in self._vanishings.items()
+            if not may_have_left(now_s - vanishing.seen_s, reach_m, WALKS_M_S)
+        }
+        if remembered := [vanishing for vanishing in self._vanishings.values() if len(vanishing.corners)]:
+            blind = near.blind_corners(reach_m)
+            for vanishing in remembered:
+                _look_round(vanishing, blind)
+
+    def add_to(self, scan: ScanScene | None, body: Body, now_s: float) -> ScanScene | None:
+        """The scene of a scan with one more hazard for each walker who may come back. The robot may always crawl."""
+        remembered = [vanishing for vanishing in self._vanishings.values() if vanishing.is_blind.any()]
+        if scan is None or not remembered:
+            return scan
+        hazards = [self._coming_back(vanishing, scan.age_s, body, now_s) for vanishing in remembered]
+        return scan._replace(passers_by=[*scan.passers_by, *hazards])
+
+    def _walks(self, mover: Mover) -> bool:
+        """Whether a mover is a walker. One step is enough beside another walker, or beside a remembered corner.
+
+        Two people side by side are one mover until they part, and whoever peeks round a corner takes only a step.
+        """
+        if mover.has_walked or mover.stands:
+            return mover.has_walked
+        beside = [walker.hits for walker in self._walkers if walker.has_walked]
+        beside += [vanishing.corners[vanishing.is_blind] for vanishing in self._vanishings.values()]
+        return any(find_near(mover.hits, points, WALKED_M).any() for points in beside)
+
+    def _coming_back(self, vanishing: _Vanishing, scan_age_s: float, body: Body, now_s: float) -> Hazard:
+        """The hazard of a walker who has turned round where they vanished, and may be right behind a corner by now."""
+        corners = vanishing.corners[vanishing.is_blind]
+        walked_m = WALKS_M_S * (now_s - vanishing.seen_s)
+        behind_m = np.maximum(np.hypot(*(corners - vanishing.position).T) - walked_m, 0.0)
+
+        unnoticed_s = max(self._scans.age_s(now_s - scan_age_s, now_s), SWEEP_S)
+        away_m_s = np.full(len(corners), -WALKS_M_S)
+        crawl_m_s = measure_crawl_m_s(body, SWEEP_S)
+        return Hazard(None, corners, self._touch_m - behind_m, away_m_s, unnoticed_s, WALKS_M_S, crawl_m_s)
+
+
+def _note_vanishing(mover: Mover, near: Vicinity) -> _Vanishing:
+    """The vanishing of a mover. It has no corners unless the mover has gone behind one."""
+    position = np.array(mover.centre)
+    ahead = mover.expected(mover.seen_s + NEXT_STEPS_S)
+    edges = near.shadow_edges(float(np.hypot(*(position - near.position))) + DOOR_M)
+    within_m = RADIUS_M if near.sees(position[None])[0] else SWEPT_M
+    passed = edges[gaps_to_capsules(*mover.centre, *ahead, edges) < within_m, :2].copy()
+
+    corners = np.ascontiguousarray(near.floor.corners[:, 1])
+    corners = corners[find_near(corners, passed, DOOR_M)]
+    return _Vanishing(mover.seen_s, position, corners, np.zeros(len(corners), np.bool_))
+
+
+def _look_round(vanishing: _Vanishing, blind: Floats) -> None:
+    """Drop each corner that was blind, and is not among the present ``blind`` corners (b, 2)."""
+    is_blind = find_near(vanishing.corners, blind, SAME_M)
+    is_kept = is_blind | ~vanishing.is_blind
+    vanishing.corners = vanishing.corners[is_kept]
+    vanishing.is_blind = is_blind[is_kept]
