@@ -99,6 +99,7 @@ chaos: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.healing
 	$(BIN)/python -m tests.campaigns.making_room scanners
 	$(BIN)/python -m tests.campaigns.corridors --drawn $(call size,18,90)
+	$(BIN)/python -m tests.campaigns.ordinary_moves --scenes $(call size,40,400)
 	$(BIN)/python -m tests.campaigns.sight lost
 	$(BIN)/python -m tests.campaigns.sight stranded
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,300,3000)
