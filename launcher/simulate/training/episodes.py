@@ -83,6 +83,11 @@ class Episode:
         return float(self.mission.has_contact)
 
     @property
+    def steps(self) -> int:
+        """The number of steps so far."""
+        return len(self._actions)
+
+    @property
     def is_over(self) -> bool:
         """Whether the episode's time is up."""
         return self.mission.time_s > self._stage.duration_s - 1e-9

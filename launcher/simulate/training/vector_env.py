@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from copy import deepcopy
 from itertools import compress
-from typing import Any
+from typing import Any, Final
 
 import numpy as np
+from gymnasium.error import ResetNeeded
 from gymnasium.vector import AutoresetMode, VectorEnv
 from gymnasium.vector.utils import batch_space
 from numpy.typing import NDArray
@@ -17,6 +19,9 @@ from launcher.simulate.training.episodes import Episode
 from launcher.simulate.training.stages import Floors
 from launcher.simulate.training.team_env import METADATA, TeamEnv
 from planning.arrays import Bools, Float32s, Floats
+
+NO_LIMIT: Final = -1
+"""The value of ``max_episode_steps`` by which ``gymnasium.make`` sets no limit."""
 
 
 class VectorTeamEnv(VectorEnv[Float32s, Float32s, NDArray[Any]]):
@@ -32,6 +37,7 @@ class VectorTeamEnv(VectorEnv[Float32s, Float32s, NDArray[Any]]):
         floors: as for :class:`TeamEnv`.
         autoreset_mode: Gymnasium's ``AutoresetMode`` or its value. By default, an episode that is over restarts in the
             next step, which ignores that episode's action.
+        max_episode_steps: the number of steps after which an episode is truncated, if its time is not up before.
         arguments: the other arguments of :class:`TeamEnv`.
     """
 
@@ -41,11 +47,16 @@ class VectorTeamEnv(VectorEnv[Float32s, Float32s, NDArray[Any]]):
         floors: Floors,
         *,
         autoreset_mode: AutoresetMode | str = AutoresetMode.NEXT_STEP,
+        max_episode_steps: int | None = None,
         **arguments: Any,
     ) -> None:
         if num_envs < 1:
             raise ValueError(f"num_envs is {num_envs}; give at least 1")
+        if max_episode_steps is not None and max_episode_steps < 1 and max_episode_steps != NO_LIMIT:
+            raise ValueError(f"max_episode_steps is {max_episode_steps}; give at least 1")
         self.num_envs = num_envs
+        self._most_steps = math.inf if max_episode_steps is None or max_episode_steps == NO_LIMIT else max_episode_steps
+        self._is_reset = np.zeros(num_envs, dtype=np.bool_)
         self.metadata = {**METADATA, "autoreset_mode": AutoresetMode(autoreset_mode)}
 
         first = TeamEnv(floors, **arguments)
@@ -78,6 +89,7 @@ class VectorTeamEnv(VectorEnv[Float32s, Float32s, NDArray[Any]]):
         infos: dict[str, Any] = {}
         for row in np.flatnonzero(mask).tolist():
             infos = self._add_info(infos, self._envs[row].reset(seed=seed[row], options=options)[1], row)
+            self._is_reset[row] = True
         return self._observe(), infos
 
     def step(self, actions: Float32s) -> tuple[Float32s, Floats, Bools, Bools, dict[str, Any]]:
@@ -85,15 +97,22 @@ class VectorTeamEnv(VectorEnv[Float32s, Float32s, NDArray[Any]]):
 
         Raises:
             ValueError: the actions have another shape, or are not finite.
+            ResetNeeded: an episode has never been reset.
+            AssertionError: autoreset is disabled, and an episode that is over has not been reset.
         """
+        if not self._is_reset.all():
+            raise ResetNeeded("call reset() before the first step()")
         taken = read_actions(actions, self._action_shape)
         mode = self.metadata["autoreset_mode"]
         episodes = [env.episode for env in self._envs]
-        restarts = np.array([one.is_over for one in episodes]) & (mode is AutoresetMode.NEXT_STEP)
+        restarts = self._find_ended()
+        if mode is AutoresetMode.DISABLED and restarts.any():
+            rows = np.flatnonzero(restarts).tolist()
+            raise AssertionError(f"the episodes {rows} are over, and autoreset is disabled; call reset() for them")
         Episode.step_all([*compress(episodes, ~restarts)], taken[~restarts])
 
         rewards = np.array([one.reward for one in episodes]) * ~restarts
-        truncations = np.array([one.is_over for one in episodes]) & ~restarts
+        truncations = self._find_ended() & ~restarts
 
         infos: dict[str, Any] = {}
         if mode is AutoresetMode.SAME_STEP:
@@ -110,6 +129,9 @@ class VectorTeamEnv(VectorEnv[Float32s, Float32s, NDArray[Any]]):
     def render(self) -> tuple[Any, ...]:
         """The picture of each episode, if there is a render mode."""
         return tuple(env.render() for env in self._envs)
+
+    def _find_ended(self) -> Bools:
+        return np.array([env.episode.is_over or env.episode.steps >= self._most_steps for env in self._envs])
 
     def _observe(self) -> Float32s:
         return np.array([env.episode.observations for env in self._envs])

@@ -5,8 +5,10 @@ import copy
 import gymnasium
 import numpy as np
 import pytest
+from gymnasium.error import ResetNeeded
 from gymnasium.utils.env_checker import data_equivalence
 from gymnasium.vector import AutoresetMode, SyncVectorEnv
+from gymnasium.wrappers import OrderEnforcing, TimeLimit
 
 from agents.policies import Observer
 from launcher.simulate.training import TeamEnv, VectorTeamEnv
@@ -62,6 +64,30 @@ def test_a_batch_equals_single_episodes_through_their_restarts(floors, mode):
     call_both(envs, "reset", seed=3)
     ends = step_both(envs, 45)
     assert ends.sum(axis=0).min() >= 2 and 1 in ends.sum(axis=1)
+
+
+@pytest.mark.parametrize("mode", AutoresetMode)
+def test_a_limit_on_steps_acts_as_gymnasiums(floors, mode):
+    batch = gymnasium.make_vec("Sightline/Team-v0", EPISODES, floors=floors, autoreset_mode=mode, max_episode_steps=3)
+    single = TeamEnv(floors)
+    envs = batch, SyncVectorEnv([lambda: TimeLimit(copy.deepcopy(single), 3)] * EPISODES, autoreset_mode=mode)
+    call_both(envs, "reset", seed=3)
+    assert step_both(envs, 9)[2].all()
+
+
+def test_a_forgotten_reset_raises_gymnasiums_errors(floors):
+    mode = AutoresetMode.DISABLED
+    batch = gymnasium.make_vec("Sightline/Team-v0", 1, floors=floors, autoreset_mode=mode, max_episode_steps=1)
+    singles = SyncVectorEnv([lambda: TimeLimit(OrderEnforcing(TeamEnv(floors)), 1)], autoreset_mode=mode)
+    for envs in (batch, singles):
+        actions = np.zeros(envs.action_space.shape, dtype=np.float32)
+        with pytest.raises(ResetNeeded):
+            envs.step(actions)
+
+        envs.reset(seed=1)
+        envs.step(actions)
+        with pytest.raises(AssertionError):
+            envs.step(actions)
 
 
 def test_each_episode_has_its_own_observer_and_notes(floors):
