@@ -29,6 +29,9 @@ DETOUR_M: Final = 2.0
 SPARE_M: Final = 0.05
 """A gap counts as passable only if it has this much room to spare. The person's own search may miss a narrower gap."""
 
+REACHED_M: Final = 0.1
+"""A person within this distance of a position behind the robot has got past, however near the robot stands to it."""
+
 SEARCH_PERIOD_S: Final = 0.2
 """Time between two searches for a detour round the robots."""
 
@@ -71,6 +74,8 @@ class BarredWay:
 
     def look(self, position: Point, robots: Sequence[Point], apart_m: float, now_s: float) -> None:
         """End the hold-up if it is over. The person is not waiting, and keeps ``apart_m`` from robots' centres."""
+        if any(math.dist(position, end) < REACHED_M for end in self._beyond):
+            self._beyond = []
         if not self._beyond or now_s < self._next_search_s:
             return
         self._next_search_s = now_s + SEARCH_PERIOD_S

@@ -54,6 +54,18 @@ def test_a_person_behind_a_slow_robot_is_held_up_all_along_the_corridor():
         way.wait([(x, 0.6), (1.0, 0.6)])
 
 
+def test_a_person_who_reaches_a_goal_beside_the_robot_has_passed():
+    way = BarredWay(FREE, GeodesicMap(FREE))
+    way.wait([(10.0, 0.9), (9.7, 0.9)])
+    robots = [(9.7, 0.34)]
+    way.look((9.9, 0.9), robots, APART_M, 1.0)
+    assert way.holds_up
+
+    for now_s, x in ((1.1, 9.76), (1.2, 9.63), (1.3, 9.5)):
+        way.look((x, 0.9), robots, APART_M, now_s)
+    assert not way.holds_up
+
+
 def test_a_change_of_the_floor_ends_no_hold_up():
     way = stopped()
     way.use_floor(FREE, GeodesicMap(FREE))
