@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import time
 from pathlib import Path
 from typing import Annotated, Final
@@ -92,7 +93,7 @@ def revoke(name: HolderName, place: KeysPlace = KEYS) -> None:
             f"The credentials of {name} are refused here within a second. "
             f"Copy {folder.path / REVOKED} to the other hosts."
         )
-        tell(f"`sightline keys add {name} {place}` makes a new one.")
+        tell(f"`sightline keys add {name} {shlex.quote(str(place))}` makes a new one.")
 
 
 def _is_scenario(place: str) -> bool:

@@ -12,6 +12,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 import time
 from collections.abc import Collection
 from contextlib import suppress
@@ -53,7 +54,7 @@ class KeyFolder:
     def create(self) -> None:
         """Make the folder and an authority. Raises KeyFault if the folder has an authority already."""
         if (self.path / f"{AUTHORITY}.crt").exists():
-            raise KeyFault(f"{self.path} has an authority already", f"`sightline keys add NAME {self.path}` adds to it")
+            raise KeyFault(f"{self.path} has an authority already", f"{self._command('add NAME')} adds to it")
         self._make()
         self._write(AUTHORITY, make_authority(time.time_ns(), AUTHORITY_DAYS))
 
@@ -105,7 +106,7 @@ class KeyFolder:
             certificate = credential.certificate
             if not certificate.not_valid_before_utc.timestamp() <= now_s <= certificate.not_valid_after_utc.timestamp():
                 doubt += f" {describe_clock(now_s)}"
-            raise KeyFault(f"{self.path}: {doubt}", f"`sightline keys add {name} {self.path}` makes a new one")
+            raise KeyFault(f"{self.path}: {doubt}", f"{self._command(f'add {name}')} makes a new one")
         return credential
 
     def doubt(self, name: str, now_s: float) -> str:
@@ -126,6 +127,9 @@ class KeyFolder:
         other._replace(REVOKED, msgspec.json.encode(self.revoked()), 0o644)
         for name in names:
             other._write(name, self._read(name))
+
+    def _command(self, words: str) -> str:
+        return f"`sightline keys {words} {shlex.quote(str(self.path))}`"
 
     def _make(self) -> None:
         try:
@@ -156,9 +160,7 @@ class KeyFolder:
         except FileNotFoundError as problem:
             name = file.partition(".")[0]
             remedy = "init" if name == AUTHORITY else f"add {name}"
-            raise KeyFault(
-                f"there is no {self.path / file}", f"`sightline keys {remedy} {self.path}` makes it"
-            ) from problem
+            raise KeyFault(f"there is no {self.path / file}", f"{self._command(remedy)} makes it") from problem
         except OSError as problem:
             raise KeyFault(f"{self.path / file} cannot be read ({problem.strerror})") from problem
 

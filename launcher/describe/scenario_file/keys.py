@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import time
 from pathlib import Path
 
@@ -64,15 +65,17 @@ def key_folder(file: Path, scenario: Scenario) -> str:
     from protocol.credentials.key_folder import KeyFolder  # the library takes a while to load
 
     folder = KeyFolder((file.parent / scenario.network.keys).absolute())
+    quoted = shlex.quote(str(file))
     if not folder.names():
         raise ScenarioFault(
-            f"{file}: network.keys: {folder.path} has no credentials yet; `sightline keys init {file}` makes them"
+            f"{file}: network.keys: {folder.path} has no credentials yet; `sightline keys init {quoted}` makes them"
         )
     try:
         for name, office in offices_of(scenario).items():
             if folder.office(name) != office:  # otherwise `prepare` could put an operator's key on a router
                 whom = f"the router {name}" if office == "router" else f"the peer of {name}"
-                raise KeyFault(f"{folder.path} has no key for {whom}", f"`sightline keys add {name} {file}` makes it")
+                remedy = f"`sightline keys add {name} {quoted}` makes it"
+                raise KeyFault(f"{folder.path} has no key for {whom}", remedy)
             folder.credential(name, time.time())
         folder.credential(LAUNCHER, time.time())
     except KeyFault as fault:
@@ -125,5 +128,5 @@ def _check_hidden(file: Path, mission: Mission) -> None:
         raise ScenarioFault(
             f"{file}: {exposed} can be reached from other machines, and the team has no credentials, "
             "so anybody could steer it; "
-            f'make some with `sightline keys init {file}`, and add keys = "keys" to [network]'
+            f'make some with `sightline keys init {shlex.quote(str(file))}`, and add keys = "keys" to [network]'
         )
