@@ -46,6 +46,7 @@ class Track(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="
     role: RoleName
     position: Point
     velocity: Point
+    """The velocity that the peer has reported. A robot reports its command, which its body follows with a delay."""
     radius_m: float
     mode: Mode
     target: Point | None = None
@@ -466,6 +467,14 @@ class Mishap(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag=
     """The share of the messages that the fault drops or corrupts at random."""
 
 
+class Unrecorded(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="unrecorded"):
+    """A disk has refused a process's records from this record's time on. The review adds this record."""
+
+    peer: str
+    until_s: float
+    """Mission time at which the loss ended, or the process."""
+
+
 AnyRecord: TypeAlias = (
     Track
     | Decision
@@ -501,4 +510,5 @@ AnyRecord: TypeAlias = (
     | Carried
     | MaydaySent
     | OrderReceived
+    | Unrecorded
 )

@@ -10,6 +10,7 @@ from __future__ import annotations
 import sys
 from collections import deque
 from collections.abc import Callable
+from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 
 from agents.core.records import AnyRecord, LogLine, Mishap
@@ -48,7 +49,8 @@ class LaterRecords:
         self._waiting.append((time_s, what))
         if isinstance(what, LogLine | Mishap):
             level = what.level if isinstance(what, LogLine) else "warning"
-            print(f"{time_s:8.3f} {level}: {what.text}", file=sys.stderr, flush=True)
+            with suppress(OSError):  # the disk may be full
+                print(f"{time_s:8.3f} {level}: {what.text}", file=sys.stderr, flush=True)
 
     def are_overdue(self, now_s: float) -> bool:
         """Whether a record has waited for too long."""

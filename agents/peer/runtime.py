@@ -346,7 +346,7 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
         )
 
     try:
-        recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name, indexed=False)
+        recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name, spooled=True)
         if casting is None:
             recorder.know(mission)
             return recorder
@@ -390,7 +390,8 @@ def main(arguments: Sequence[str] | None = None, casting: Casting | None = None)
         tie_to(options.launcher)
     call_oneself(options.name)
     # The line is written in a single call, because the previous process may still write to the same log.
-    os.write(1, f"--- {options.name}, incarnation {options.incarnation}, process {os.getpid()}\n".encode())
+    with suppress(OSError):  # the disk may be full
+        os.write(1, f"--- {options.name}, incarnation {options.incarnation}, process {os.getpid()}\n".encode())
 
     workers: SimpleQueue[Worker] = SimpleQueue()
     threading.Thread(target=_control, args=(options, ending, casting, workers.put), name="control").start()

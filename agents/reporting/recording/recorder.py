@@ -147,8 +147,8 @@ class RerunRecorder:
         team: shown as the recording's name.
         recording_id: id of the run; files with the same id merge into one recording.
         peer: name of this process's peer; the recording's properties list it with its file.
-        indexed: whether the file ends with an index. The index grows in memory until the file is closed, by about 50 MB
-            per peer and hour. Merging adds a missing index.
+        spooled: whether the recording outlasts a full disk (:mod:`agents.reporting.recording.recording_spool`). Such a
+            file has no index, which would grow in memory by about 50 MB per peer and hour. Merging adds the index.
         in_bulk: whether rows may wait for a minute before they are written. The file and its index are then much
             smaller. Use this if nobody needs the file of a killed process.
 
@@ -163,11 +163,11 @@ class RerunRecorder:
         team: str,
         recording_id: str,
         peer: str,
-        indexed: bool = True,
         in_bulk: bool = False,
+        spooled: bool = False,
     ) -> None:
         self._file = RecordingFile(
-            file, team=team, recording_id=recording_id, peer=peer, indexed=indexed, in_bulk=in_bulk
+            file, team=team, recording_id=recording_id, peer=peer, in_bulk=in_bulk, spooled=spooled
         )
 
         self._footprints: dict[str, Footprint] = {}

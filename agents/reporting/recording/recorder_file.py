@@ -16,6 +16,7 @@ import rerun.blueprint as rrb
 from agents.reporting.recording.drawn_space import FlatSpace
 from agents.reporting.recording.recorder_columns import Columns, journal_columns
 from agents.reporting.recording.recorder_layout import TIMELINE, WALL_TIMELINE
+from agents.reporting.recording.recording_spool import RecordingSpool
 
 APPLICATION: Final = "sightline"
 
@@ -69,10 +70,12 @@ class RecordingFile:
         team: str,
         recording_id: str,
         peer: str,
-        indexed: bool = True,
         in_bulk: bool = False,
+        spooled: bool = False,
     ) -> None:
         self.in_bulk = in_bulk
+        self._now_ns = 0
+        self._spool: RecordingSpool | None = None
         self._flush_period_s = BULK_PERIOD_S if in_bulk else FLUSH_PERIOD_S
         if isinstance(file, Path):
             file.parent.mkdir(parents=True, exist_ok=True)
@@ -85,7 +88,10 @@ class RecordingFile:
         )
         rr.set_log_time_enabled(False, recording=self._stream)
         if isinstance(file, Path):
-            self._stream.set_sinks(rr.FileSink(str(file), write_footer=indexed))
+            if spooled:
+                self._spool = RecordingSpool(file, lambda: 1e-9 * self._now_ns)
+            target = str(file) if self._spool is None else self._spool.inlet
+            self._stream.set_sinks(rr.FileSink(target, write_footer=not spooled))
             self._stream.send_property("recorded_by", rr.AnyValues(**{peer: file.name}))
         else:
             self._stream.set_sinks(rr.RelayServerSink("127.0.0.1", file.port, server_memory_limit=SERVED_MOST))
@@ -99,7 +105,6 @@ class RecordingFile:
         self.space = FlatSpace()
         """Says where positions are drawn, and with which shapes."""
         self._lanes: dict[str, str] = {}
-        self._now_ns = 0
         self._wall_clock: tuple[int, float] | None = None
         """The wall clock at mission time zero in nanoseconds since 1970, and the real-time factor."""
 
@@ -211,6 +216,8 @@ class RecordingFile:
                 ctypes.pythonapi.Py_IncRef(ctypes.py_object(self._stream))
             else:
                 self._stream.disconnect()
+            if self._spool is not None:
+                self._spool.close()
 
     def _write_rest(self, file: Path) -> bool:
         """Wait for rerun as long as the file grows, and return whether it has written everything."""

@@ -12,15 +12,15 @@ import msgspec
 
 from launcher.run.hosts.host_messages import ASK_EVERY_S, LONGEST_WAIT_S
 
-FOLDERS: Final = {"recordings": "*.rrd", "logs": "*.log"}
-"""Subfolder of a run → the pattern of the files in it that are sent."""
+FOLDERS: Final = ("recordings", "logs")
+"""The subfolders of a run whose files are sent."""
 
 _PIECE_B: Final = 48_000
 """Size of a piece. It fits into one batch of zenoh, and delays the reports on a slow link only briefly."""
 
 _TRIES: Final = 3
 
-_FILE: Final = re.compile(r"(recordings|logs)/[a-z][a-z0-9_]*(\.[0-9]+)?\.(rrd|log)")
+_FILE: Final = re.compile(r"(recordings|logs)/[a-z][a-z0-9_]*(\.[0-9]+)?\.(rrd|log|[0-9]+-[0-9]+\.lost)")
 
 
 class Piece(msgspec.Struct, frozen=True, kw_only=True):
@@ -38,8 +38,8 @@ def parcel_key(team: str, meeting: str) -> str:
 
 
 def files_to_send(run: Path, peers: Sequence[str]) -> list[Path]:
-    """Return the recordings and logs of these peers in the folder of a run."""
-    files = (file for folder, pattern in FOLDERS.items() for file in sorted((run / folder).glob(pattern)))
+    """Return the recordings, loss notes and logs of these peers in the folder of a run."""
+    files = (file for folder in FOLDERS for file in sorted((run / folder).glob("*")))
     return [file for file in files if _belongs_to(file.relative_to(run).as_posix(), peers)]
 
 

@@ -1,6 +1,7 @@
 """Checks that the disk has room for a run, and warns when it fills up.
 
-A mission goes on with a full disk: recordings end, and voters that cannot write do not vote (docs/reference/faults.md).
+A mission goes on with a full disk: records wait in memory, and voters that cannot write do not vote
+(docs/reference/faults.md).
 """
 
 from __future__ import annotations
@@ -74,8 +75,8 @@ class RoomWatch:
         if free_b < NEARLY_FULL_B and not self._said:
             self._said = True
             self._say(
-                f"only {_megabytes(free_b)} left on the disk of {self._folder}: make room, or recordings will end, and "
-                "peers that cannot store their votes will stop voting"
+                f"only {_megabytes(free_b)} left on the disk of {self._folder}: make room, or records will be lost, "
+                "and peers that cannot store their votes will stop voting"
             )
         elif free_b > LEAST_B:
             self._said = False

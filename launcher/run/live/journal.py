@@ -81,7 +81,7 @@ class Journal:
         number = len([*(self._folder / RECORDINGS).glob(f"{self._name}.*.rrd")])
         file = self._folder / RECORDINGS / f"{self._name}.{number}.rrd"
         recorder = RerunRecorder(
-            file, team=self._mission.team, recording_id=self._mission.recording_id, peer=self._name
+            file, team=self._mission.team, recording_id=self._mission.recording_id, peer=self._name, spooled=True
         )
         recorder.know(self._mission)
         return recorder

@@ -8,18 +8,16 @@ layout ends with its activation message.
 from __future__ import annotations
 
 import os
-import struct
 from collections.abc import Iterator
 from pathlib import Path
 from typing import BinaryIO, Final
 
+from agents.reporting.recording.recording_spool import CHUNK, HEADER_BYTES, MESSAGE_HEAD
+
 _MAGIC: Final = b"RRF2"
-_HEADER_BYTES: Final = 12
-_MESSAGE_HEAD: Final = struct.Struct("<QQ")
 _STORE = 1
-_CHUNK = 2
 _ACTIVATION = 3
-"""The kinds of messages before a file's index."""
+"""With chunks, these are the kinds of messages before a file's index."""
 
 
 def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
@@ -31,7 +29,7 @@ def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
         OSError: the file cannot be read.
     """
     with rrd.open("rb") as file:
-        opening = bytearray(file.read(_HEADER_BYTES))
+        opening = bytearray(file.read(HEADER_BYTES))
         content = bytearray()
         in_layout = False
         for kind, message in _read_messages(file, rrd.stat().st_size):
@@ -42,7 +40,7 @@ def slice_recording(rrd: Path, slice_bytes: int) -> Iterator[bytearray]:
                 yield opening + content
                 content.clear()
             content += message
-            if kind != _CHUNK:
+            if kind != CHUNK:
                 in_layout = kind == _STORE
         yield opening + content
 
@@ -51,13 +49,13 @@ def is_cut_off(rrd: Path) -> bool:
     """Whether a rerun file ends within a message. Rerun reads such a file up to the cut, without an error."""
     size_bytes = rrd.stat().st_size
     with rrd.open("rb") as file:
-        if not file.read(_HEADER_BYTES).startswith(_MAGIC):
+        if not file.read(HEADER_BYTES).startswith(_MAGIC):
             return False
-        while len(head := file.read(_MESSAGE_HEAD.size)) == _MESSAGE_HEAD.size:
-            kind, length_bytes = _MESSAGE_HEAD.unpack(head)
+        while len(head := file.read(MESSAGE_HEAD.size)) == MESSAGE_HEAD.size:
+            kind, length_bytes = MESSAGE_HEAD.unpack(head)
             if file.tell() + length_bytes > size_bytes:
                 return True
-            if kind not in (_STORE, _CHUNK, _ACTIVATION):
+            if kind not in (_STORE, CHUNK, _ACTIVATION):
                 return False
             file.seek(length_bytes, os.SEEK_CUR)
     return bool(head)
@@ -65,8 +63,8 @@ def is_cut_off(rrd: Path) -> bool:
 
 def _read_messages(file: BinaryIO, size_bytes: int) -> Iterator[tuple[int, bytes]]:
     """Yield the kind and the bytes of each message, up to the index or to where the writer was killed."""
-    while len(head := file.read(_MESSAGE_HEAD.size)) == _MESSAGE_HEAD.size:
-        kind, length_bytes = _MESSAGE_HEAD.unpack(head)
-        if kind not in (_STORE, _CHUNK, _ACTIVATION) or file.tell() + length_bytes > size_bytes:
+    while len(head := file.read(MESSAGE_HEAD.size)) == MESSAGE_HEAD.size:
+        kind, length_bytes = MESSAGE_HEAD.unpack(head)
+        if kind not in (_STORE, CHUNK, _ACTIVATION) or file.tell() + length_bytes > size_bytes:
             return
         yield kind, head + file.read(length_bytes)
