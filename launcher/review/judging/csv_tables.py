@@ -14,6 +14,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final, TypeAlias
 
+from agents.belief.team.self_report import silence_s
 from agents.core.records import AnyRecord, Connectivity, Told, Track
 from agents.estimators.checked_estimator import region_of
 from agents.mission import Mission
@@ -92,11 +93,13 @@ def _list_rows(records: Iterable[Entry], mission: Mission, space: Space) -> Iter
     """Yield the table, the mission time and the other cells of each row."""
     chain: ChainReport | None = None
     told_s = -math.inf
+    speedometer = _Speedometer(mission, space)
     for time_s, peer, record in records:
         match record:
             case Track():
                 place = _locate(record.position, space)
-                yield "tracks", time_s, (peer, record.role, *place, *record.velocity, record.heading_rad, record.mode)
+                velocity = speedometer.measure(time_s, peer, record)
+                yield "tracks", time_s, (peer, record.role, *place, *velocity, record.heading_rad, record.mode)
             case Told(body=EstimateReport() as estimate):
                 yield "estimates", time_s, _estimate_cells(peer, estimate, space)
             case Told(body=ChainReport() as chain):
@@ -106,6 +109,28 @@ def _list_rows(records: Iterable[Entry], mission: Mission, space: Space) -> Iter
                 for agent, is_linked in inside.items():
                     holds = chain.for_person(agent).holds if chain and time_s <= told_s + LASTS_S else None
                     yield "contact", time_s, (agent, is_linked, holds)
+
+
+class _Speedometer:
+    """Measures simulated bodies' velocities. A track has only the commanded one, which is 0 while a robot brakes."""
+
+    def __init__(self, mission: Mission, space: Space) -> None:
+        self._space = space
+        self._real = mission.drivers.keys()
+        self._longest_step_s = silence_s(mission.control_hz)
+        self._last: dict[str, tuple[float, Point]] = {}
+
+    def measure(self, time_s: float, peer: str, track: Track) -> tuple[float | None, float | None]:
+        """Return the mean velocity since a peer's previous track, in m/s in the map frame; None if there is none."""
+        if peer in self._real or track.role in ("base_station", "router"):
+            return track.velocity
+
+        before_s, before = self._last.get(peer, (-math.inf, track.position))
+        self._last[peer] = time_s, track.position
+        if not 0.0 < time_s - before_s <= self._longest_step_s:
+            return None, None
+        x, y = (self._space.offsets(before, track.position) / (time_s - before_s)).tolist()
+        return x, y
 
 
 def _estimate_cells(sender: str, estimate: EstimateReport, space: Space) -> Sequence[Cell]:

@@ -18,6 +18,7 @@ from launcher.review.judging.breaks.connection import members_with
 from launcher.review.judging.report import add_routers, sample
 from launcher.review.judging.true_links import TrueLinks
 from launcher.review.trace.mission_trace import MissionTrace
+from launcher.review.trace.unrecorded_spans import is_recorded
 from launcher.wording import named_persons
 from planning.environment import Environment
 from protocol.messages import Point
@@ -43,12 +44,16 @@ def judge(trace: MissionTrace, environment: Environment) -> Iterator[tuple[float
     base = next(trail.peer for trail in trace.trails if trail.role == "base_station")
     decided_s = np.array([time_s for time_s, _ in trace.decisions])
     inside = {name: person.is_inside(times_s) for name, person in trace.persons.items()}
+    recorded = is_recorded(trace.unrecorded, times_s)
 
     for row, time_s in enumerate(times_s.tolist()):
         known: dict[str, Point] = {
             name: (x, y) for name, here, (x, y) in zip(names, there[row], places[row].tolist(), strict=True) if here
         }
         persons = [name for name in trace.persons if inside[name][row]]
+        if not recorded[row]:
+            yield time_s, _of_all(dict.fromkeys(persons or [trace.first_person], _without_person(NOBODY)), persons)
+            continue
         if base not in known:
             cut_off = {
                 name: NOBODY if trace.persons[name].is_known else _without_person(NOBODY) for name in trace.persons

@@ -77,6 +77,7 @@ from launcher.review.trace.maydays import MaydayCall, list_maydays
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.review.trace.robot_waits import DrivingFigures, measure_driving, measure_task_sources
 from launcher.review.trace.stops import list_stops
+from launcher.review.trace.unrecorded_spans import UnrecordedSpan, describe_unrecorded
 from launcher.review.trace.wall_entries import wall_entries
 from launcher.wording import counted, named_persons
 from planning.arrays import Bools, Floats
@@ -290,6 +291,9 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """The faults that were caused on purpose, by time."""
     announces: bool = False
     """Whether all agents announced their own positions, so that the team had to locate nobody."""
+    unrecorded: tuple[UnrecordedSpan, ...] = ()
+    """The times of which records are missing, because a disk refused them. The shares of contact and the breaks leave
+    these times out, and no figure says what happened in them. Each is also one of the ``failures``."""
 
     @property
     def incidents(self) -> tuple[Setback, ...]:
@@ -476,7 +480,9 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         driver_troubles=_describe_faults(trace, "driver"),
         clock_steps=_describe_faults(trace, "clock"),
         leading_faults=None,
+        unrecorded=trace.unrecorded,
         failures=(
+            *map(describe_unrecorded, trace.unrecorded),
             *(one.text for _, one in trace.leader_terms.mishaps if one.kind == "abort"),
             *(
                 f"{' and '.join(overlap.peers)} overlapped {counted(overlap.episodes, 'time')}, "

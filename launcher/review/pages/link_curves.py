@@ -49,8 +49,9 @@ class LinkCurves:
         self._xs = 1000.0 * np.append(links.times_s[self._firsts], self.duration_s) / self.duration_s
         """The x coordinates at which the intervals begin and end."""
         self.gaps = [
-            Span("gap", one.at_s, one.at_s + one.lasted_s, "no contact")
-            for one in (listed.shown for listed in breaks if listed.measured)
+            Span("gap", piece.at_s, piece.at_s + piece.lasted_s, "no contact")
+            for listed in breaks
+            for piece in listed.measured_pieces
         ]
 
     def rows(self, links: Sequence[LinkSeries]) -> list[Row]:

@@ -171,6 +171,7 @@ class RunPage:
         if measured is not None:
             began_s = metrics.contact_began_s
             since = "" if began_s is None else f", since contact began at {began_s:.1f} s"
+            since += ", in the recorded time" if metrics.unrecorded else ""
             guessed = f"; {100.0 * measured.by_map:.1f} % by the map alone" if round(measured.by_map, 3) else ""
             yield f"{100.0 * measured.share:.1f} %", f"{who}in contact, {describe_evidence(measured)}{since}{guessed}"
         if shares.chain_connected is not None:

@@ -16,6 +16,7 @@ from launcher.review.judging.text.break_text import word_break
 from launcher.review.pages.strip import Curve, Level, Row, Span
 from launcher.review.trace.contact_spells import list_spells
 from launcher.review.trace.published_tracks import name_likeliest, tracks_of
+from launcher.review.trace.unrecorded_spans import RESUMING_S, describe_unrecorded
 from launcher.wording import is_named
 
 if TYPE_CHECKING:
@@ -103,7 +104,13 @@ class Timeline:
             yield Row(name, kind="heading", colour=self._colours[name])
             if metrics.persons[name].chain_breaks is not None or not rows:
                 rows.append((truth, self._person(metrics.persons[name])))
-        yield from (Row(title, [*boxes]) for title, boxes in rows)
+        yield from (Row(title, [*boxes, *self._unrecorded()]) for title, boxes in rows)
+
+    def _unrecorded(self) -> Iterator[Span]:
+        """Yield a box that covers each time of which records are missing."""
+        for span in self._trace.unrecorded:
+            until_s = min(span.until_s + RESUMING_S, self.duration_s)
+            yield Span("never unrecorded", span.from_s, until_s, describe_unrecorded(span), "unknown")
 
     def _reported(self, name: str) -> Iterator[Span]:
         """Yield boxes for the reported contact with a person, and for each measured break with its number."""
@@ -118,7 +125,7 @@ class Timeline:
             elif one.state == "lost":
                 yield Span("lost", one.from_s, one.until_s, f"no contact {span}")
         for number, listed in enumerate(self._breaks, 1):
-            if (measured := listed.measured) is not None and measured.agent == name:
+            for measured in (piece for piece in listed.measured_pieces if piece.agent == name):
                 yield self._break(number, measured.at_s, measured.lasted_s)
 
     def _break(self, number: int, at_s: float, lasted_s: float) -> Span:

@@ -11,14 +11,16 @@ import numpy as np
 from agents.belief.links.probes import COUNTS_S
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.stops import list_stops
+from launcher.review.trace.unrecorded_spans import RESUMING_S
 from planning.arrays import Bools, Floats
 from protocol.messages import ChainReport
 
 LASTS_S: Final = 2.0
 """Time after which a report of contact expires, unless it is repeated."""
 
-ContactState: TypeAlias = Literal["measurements", "map", "lost", "outside"]
-"""The reported state: contact by ``measurements`` or by the ``map``, contact ``lost``, or everybody ``outside``."""
+ContactState: TypeAlias = Literal["measurements", "map", "lost", "outside", "unrecorded"]
+"""The reported state: contact by ``measurements`` or by the ``map``, contact ``lost``, or everybody ``outside``.
+The state is ``unrecorded`` while records are missing."""
 
 
 class ContactSpell(NamedTuple):
@@ -48,6 +50,8 @@ def list_spells(trace: MissionTrace) -> list[ContactSpell]:
     base = next(trail for trail in trace.trails if trail.role == "base_station")
     for stop in list_stops(trace, base):
         pieces = _date_back(pieces, stop.at_s)
+    for span in trace.unrecorded:
+        pieces = _overwrite(pieces, ContactSpell(span.from_s, span.until_s + RESUMING_S, "unrecorded"))
 
     spells: list[ContactSpell] = []
     for state, same in groupby(pieces, lambda one: one.state):
@@ -96,6 +100,16 @@ def _date_back(pieces: list[ContactSpell], stopped_s: float) -> list[ContactSpel
     before = [one._replace(until_s=min(one.until_s, stopped_s)) for one in pieces if one.from_s < stopped_s]
     after = [one for one in pieces if one.from_s >= lost_s]
     return [*before, ContactSpell(stopped_s, lost_s, "lost"), *after]
+
+
+def _overwrite(pieces: list[ContactSpell], spell: ContactSpell) -> list[ContactSpell]:
+    """Give the state of a spell to the time that it shares with some consecutive pieces."""
+    parts = []
+    for piece in pieces:
+        from_s, until_s = np.clip((spell.from_s, spell.until_s), piece.from_s, piece.until_s).tolist()
+        within = ContactSpell(from_s, until_s, spell.state)
+        parts += (piece._replace(until_s=from_s), within, piece._replace(from_s=until_s))
+    return [part for part in parts if part.lasted_s > 0.0]
 
 
 def _state_of(chain: ChainReport) -> ContactState:

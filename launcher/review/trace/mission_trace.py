@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from itertools import takewhile
 from typing import Final
 
 import numpy as np
@@ -46,6 +47,7 @@ from launcher.review.trace.kept_records import SIGN_OF_LIFE, KeptRecords
 from launcher.review.trace.leader_terms import LeaderTerms, find_leader_terms
 from launcher.review.trace.packed_list import PackedList
 from launcher.review.trace.person_trace import PersonTrace
+from launcher.review.trace.unrecorded_spans import UnrecordedSpan, find_unrecorded
 from planning.arrays import Bools, Floats
 from planning.environment import Environment
 from planning.footprint import Footprint
@@ -290,6 +292,8 @@ class MissionTrace:
     """The ``alarm`` messages that had an active alarm."""
     without: tuple[str, ...] = ()
     """The leader's planners that were switched off."""
+    unrecorded: tuple[UnrecordedSpan, ...] = ()
+    """The times of which records are missing."""
 
     @property
     def first_person(self) -> str:
@@ -372,6 +376,7 @@ class MissionTrace:
 
         if duration_s is None:
             duration_s = kept.ends_s
+        unrecorded = find_unrecorded(ordered)
         has_probes = mission.is_relayed and mission.rules > FIRST_RULES  # the oldest teams sent none
         return cls(
             trails=trails,
@@ -390,9 +395,8 @@ class MissionTrace:
             control_hz=mission.control_hz,
             planning_period_s=mission.planning_period_s,
             duration_s=duration_s,
-            leader_terms=find_leader_terms(
-                kept.timeline(), mission.epoch_unix_s, mission.ranging.clock_bound_s if mission.meeting else 0.0
-            ),
+            leader_terms=_leader_terms(mission, kept, unrecorded),
+            unrecorded=unrecorded,
             real_time_factor=mission.real_time_factor,
             obeyed=kept.obeyed,
             measured=kept.measured,
@@ -436,6 +440,17 @@ class MissionTrace:
             is_live=bool(mission.dials),
             routers=tuple(_router_trails(mission, kept, ordered, space)),
         )
+
+
+def _leader_terms(mission: Mission, kept: KeptRecords, unrecorded: Sequence[UnrecordedSpan]) -> LeaderTerms:
+    """Return the terms. Their rules are checked up to the first missing record, whose lack would break them."""
+    clocks_s = mission.ranging.clock_bound_s if mission.meeting else 0.0
+    terms = find_leader_terms(kept.timeline(), mission.epoch_unix_s, clocks_s)
+    if not unrecorded:
+        return terms
+
+    complete = takewhile(lambda entry: entry[0] < unrecorded[0].from_s, kept.timeline())
+    return replace(terms, broken=find_leader_terms(complete, mission.epoch_unix_s, clocks_s).broken)
 
 
 def _router_trails(

@@ -23,7 +23,7 @@ from agents.core.wording import hold_up_of
 from launcher.review.judging.breaks.beliefs import track_at
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from launcher.review.trace.robot_waits import RobotWait, main_hold_up
-from protocol.messages import MeasuredLink, NamedEdge, Point
+from protocol.messages import ChainReport, MeasuredLink, NamedEdge, Point
 
 FRESH_S: Final = 5.0
 """Greatest age of a measurement that still counts as evidence about a break."""
@@ -78,6 +78,11 @@ def records_between(records: Sequence[_Entry], from_s: float, until_s: float) ->
     return [records[row] for row in range(first, last)]
 
 
+def list_carrying(held: ChainReport) -> list[NamedEdge]:
+    """Return the links that carried the contact according to a report. A report in an old format has no route."""
+    return [*pairwise(held.route)] or [link.ends for link in held.links if link.holds]
+
+
 def _shown_s(advised: Sequence[tuple[float, Advised]], until_s: float, what: Sequence[str]) -> float:
     """Return how long the advice had been of the kinds ``what`` without interruption, counted back from ``until_s``."""
     since_s = until_s
@@ -121,6 +126,32 @@ class BreakEvidence:
     def peers(self) -> dict[str, Trail]:
         """The members and routers that run Sightline, by name."""
         return {one.peer: one for one in (*self.trace.trails, *self.trace.routers) if one.is_peer}
+
+    @cached_property
+    def route_links(self) -> set[frozenset[str]]:
+        """The links that carried the contact by the team's reports, in the last seconds in which it reported any."""
+        before = records_between(self.trace.chains, self.at_s - 2.0 * FRESH_S, self.at_s)
+        held = [(time_s, chain) for time_s, chain in before if chain.holds]
+        recent = (chain for time_s, chain in held if time_s > held[-1][0] - FRESH_S)
+        return {frozenset(link) for chain in recent for link in list_carrying(chain)}
+
+    def was_on_route(self, peer: str) -> bool:
+        """Whether the contact went over a peer, as far as the records tell."""
+        return peer in self.ends or not self.route_links or any(peer in link for link in self.route_links)
+
+    def stalled_s(self, peer: str) -> float:
+        """Return the longest delay with which a peer's process woke up from a wait that the break's start fell into."""
+        delays_s = [0.0]
+        for time_s, who, record in records_between(self.trace.lateness, self.at_s - PAUSE_S, self.at_s + LIMIT_S):
+            delay_s = max(record.late_s, default=0.0)
+            if who == peer and time_s - delay_s < self.at_s + REPORT_DELAY_S:
+                delays_s.append(delay_s)
+        return max(delays_s)
+
+    def has_only_stalled(self, peer: str) -> bool:
+        """Whether a silent peer's process went on afterwards, and had woken late enough to explain its silence."""
+        later = records_between(self.trace.lateness, self.at_s, self.at_s + LIMIT_S)
+        return self.stalled_s(peer) >= PAUSE_S / 2.0 and any(who == peer for _, who, _ in later)
 
     @cached_property
     def _readings(self) -> dict[frozenset[str], list[tuple[float, MeasuredLink]]]:

@@ -38,6 +38,11 @@ STEEP_DROP_DB: Final = 15.0
 BESIDE_M: Final = 3.0
 """A router within this distance of another radio reaches no farther than that radio."""
 
+STALL_S: Final = 0.5
+"""A process that wakes this late costs the team probes, because a probe passes each relay twice within a second."""
+
+RELIEVE_HOST: Final = "end other programs on the host, or use more hosts or a lower --real-time-factor"
+
 _SILENT: Final[dict[str, Cause]] = {
     "router": "router_silent",
     "robot": "robot_silent",
@@ -102,6 +107,14 @@ def _lost_adapter(seen: BreakEvidence) -> Iterator[Finding]:
             device = _device(seen, peer)
             found = _silent(seen, peer, f"The Wi-Fi adapter of {device} failed: {fault}.")
             yield found._replace(remedy=f"on {device}, {remedy}") if remedy else found
+
+
+def _host_stalled(seen: BreakEvidence) -> Iterator[Finding]:
+    """A process on the route woke too late, and the link had not faded. No host can cause a true break."""
+    if seen.true_position is None and not _has_faded(seen):
+        peer = max(_list_needed(seen), key=seen.stalled_s)
+        if seen.stalled_s(peer) >= STALL_S:
+            yield Finding("host_slow", _describe_stall(seen, peer), RELIEVE_HOST, peer)
 
 
 def _all_links_failed(seen: BreakEvidence) -> Iterator[Finding]:
@@ -248,6 +261,7 @@ def _out_of_reach(seen: BreakEvidence) -> Iterator[Finding]:
 _RULES: Final[tuple[Callable[[BreakEvidence], Iterator[Finding]], ...]] = (
     _went_down,
     _lost_adapter,
+    _host_stalled,
     _all_links_failed,
     _lost_own_links,
     _blocked_standing,
@@ -287,9 +301,9 @@ def _has_faded(seen: BreakEvidence) -> bool:
 
 
 def _list_suspects(seen: BreakEvidence) -> list[str]:
-    """Return the link's ends, the outer end first, and then the peers with a recent good link to either end."""
+    """Return the link's ends, the outer end first, and then their recent neighbours on the route."""
     near = sorted(one for link in seen.links_before if link & {*seen.ends} for one in link)
-    return [one for one in dict.fromkeys((*reversed(seen.ends), *near)) if one in seen.peers]
+    return [one for one in dict.fromkeys((*reversed(seen.ends), *near)) if one in seen.peers and seen.was_on_route(one)]
 
 
 def _list_needed(seen: BreakEvidence) -> list[str]:
@@ -322,11 +336,18 @@ def _silent(seen: BreakEvidence, peer: str, evidence: str) -> Finding:
     role = seen.peers[peer].role
     if (call := seen.find_stopping_call(peer)) is not None:
         return Finding(_SILENT[role], f"In {peer}, {call.job} failed: {call.why}.", _mend_code(call, peer), peer)
+    if seen.has_only_stalled(peer):
+        return Finding(_SILENT[role], _describe_stall(seen, peer), RELIEVE_HOST, peer)
 
     lacks_backup = role == "robot" and seen.trace.redundancy < 2
     backup = ", or add a spare robot and redundancy = 2" if lacks_backup else ""
     remedy = f"check the power and the radio of {_device(seen, peer)}"
     return Finding(_SILENT[role], evidence, remedy + backup, peer)
+
+
+def _describe_stall(seen: BreakEvidence, peer: str) -> str:
+    late = f"woke {seen.stalled_s(peer):.1f} s late"
+    return f"The process of {_device(seen, peer)} {late}, so it was paused, or its host was too slow."
 
 
 def _mend_code(call: JobFailure, peer: str) -> str:

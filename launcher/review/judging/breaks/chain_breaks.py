@@ -101,6 +101,8 @@ class ChainBreak(msgspec.Struct, frozen=True, kw_only=True):
     """The person's position; metres, map frame. None in stored outcomes that lack it."""
     fault: InjectedFault | None = None
     """The injected fault that caused the break."""
+    is_off_route: bool = False
+    """Whether the team measured its links, and its routes before the break did not use ``link``."""
 
 
 def find_breaks(
@@ -220,6 +222,7 @@ def _has_begun(fault: Mishap, agent: str) -> bool:
 def explain_break(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = ()) -> ChainBreak:
     """Return a break of :func:`find_breaks`, completed from the records in its person's trace."""
     diagnosis = _find_diagnosis(trace, one)
+    route_links = BreakEvidence(trace, one.at_s, one.lasted_s, one.link).route_links
     return msgspec.structs.replace(
         one,
         believed=belief_at(trace, one.at_s),
@@ -227,6 +230,7 @@ def explain_break(trace: MissionTrace, one: ChainBreak, rooms: Sequence[Room] = 
         response=find_response(trace, one.at_s, one.at_s + one.lasted_s),
         dead_radio=find_dead_radio(trace, one),
         lacks_pose=lacks_pose(trace, one),
+        is_off_route=bool(trace.measured and route_links) and frozenset(one.link) not in route_links,
         diagnosis=diagnosis,
         fault=find_breaking_fault(trace, one.at_s, [one.link], diagnosis.who if diagnosis else ""),
     )

@@ -1,7 +1,7 @@
 """Finds when persons were truly seen and joined to the base station, and computes the resulting shares of time.
 
 A person does not relay, so each person is judged without the others. A crew is in contact while all persons who are
-inside are in contact. Time in which nobody is inside does not count.
+inside are in contact. Time in which nobody is inside does not count, and neither does unrecorded time.
 """
 
 from __future__ import annotations
@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING
 import msgspec
 import numpy as np
 
+from launcher.review.trace.unrecorded_spans import is_recorded
 from planning.arrays import Bools, Floats
 
 if TYPE_CHECKING:
@@ -43,7 +44,7 @@ class Shares(msgspec.Struct, frozen=True, kw_only=True):
 class ContactSeries:
     """The contact of one person, or of all, in t periods.
 
-    The flags are (t,) bool, and false while the person is outside.
+    The flags are (t,) bool, and false while the person is outside or records are missing.
     """
 
     edges_s: Floats
@@ -61,6 +62,7 @@ class ContactSeries:
     chains."""
     chain_in_sight: Bools | None = None
     """Whether links with a line of sight formed a chain; None if all links of the mission need a line of sight."""
+    lacks_records: bool = False
 
     @classmethod
     def of(cls, trace: MissionTrace, sights: Bools, edges_s: Floats, in_sight: Bools | None = None) -> ContactSeries:
@@ -74,7 +76,8 @@ class ContactSeries:
         agent = roles.index("tracked_agent")
         peers = len(roles)
 
-        inside = trace.persons[trace.first_person].is_inside(0.5 * (edges_s[1:] + edges_s[:-1]))
+        middles_s = 0.5 * (edges_s[1:] + edges_s[:-1])
+        inside = trace.persons[trace.first_person].is_inside(middles_s) & is_recorded(trace.unrecorded, middles_s)
         reached = _reached(sights, base) & inside[:, None]
         seen = sights if in_sight is None else in_sight
         visible = np.delete(seen[:, agent, :peers], agent, axis=1).any(axis=1) & inside
@@ -90,6 +93,7 @@ class ContactSeries:
             found=np.logical_or.accumulate(visible | chain) & inside,
             two_ways=chain & _outlives(sights, base, agent) if trace.redundancy > 1 else None,
             chain_in_sight=None if in_sight is None else _reached(in_sight, base)[:, agent] & inside,
+            lacks_records=bool(trace.unrecorded),
         )
 
     @classmethod
@@ -112,6 +116,7 @@ class ContactSeries:
             found=everybody([one.found for one in persons]),
             two_ways=everybody(two_ways) if two_ways else None,
             chain_in_sight=everybody(in_sight) if in_sight else None,
+            lacks_records=persons[0].lacks_records,
         )
 
     @property
@@ -136,7 +141,7 @@ class ContactSeries:
         """Return the shares of the time that the person has spent inside since a mission time."""
         lengths_s = np.diff(np.maximum(self.edges_s, since_s)) * self.inside
         seconds = float(lengths_s.sum())
-        if not self.is_known:
+        if not self.is_known or (self.lacks_records and not seconds):
             return Shares(seconds=seconds, agent_visible=None, chain_connected=None, team_connected=None)
         judged = np.column_stack((self.visible, self.chain, self.team))
         # Rounding must not make a share greater than 1.

@@ -11,7 +11,7 @@ import msgspec
 
 from launcher.review.judging.breaks.believed_path import BelievedPath
 from launcher.review.judging.breaks.break_diagnosis import BreakDiagnosis, diagnose
-from launcher.review.judging.breaks.break_evidence import REPORT_DELAY_S, BreakEvidence, records_between
+from launcher.review.judging.breaks.break_evidence import REPORT_DELAY_S, BreakEvidence, list_carrying, records_between
 from launcher.review.judging.breaks.chain_breaks import LEAST_S
 from launcher.review.judging.breaks.injected_faults import InjectedFault, find_breaking_fault
 from launcher.review.trace.contact_spells import ContactSpell, list_spells
@@ -48,7 +48,7 @@ def find_measured_breaks(trace: MissionTrace, rooms: Sequence[Room] = ()) -> tup
     lapses = [
         spell
         for before, spell in pairwise(list_spells(trace))
-        if before.holds and spell.state == "lost" and spell.lasted_s >= LEAST_S
+        if (before.holds or before.state == "unrecorded") and spell.state == "lost" and spell.lasted_s >= LEAST_S
     ]
     path = BelievedPath.of(trace) if lapses else None
     return tuple(_locate(_explain(trace, lapse), trace, path, rooms) for lapse in lapses)
@@ -61,7 +61,7 @@ def _explain(trace: MissionTrace, lapse: ContactSpell) -> MeasuredBreak:
     seen = replace(seen, link=next(_list_broken(seen, held), None))
     diagnosis = diagnose(seen)
 
-    links = [*_list_carrying(held), *filter(None, [seen.link])]
+    links = [*list_carrying(held), *filter(None, [seen.link])]
     return MeasuredBreak(
         at_s=from_s,
         lasted_s=seen.lasted_s,
@@ -90,17 +90,12 @@ def _locate(
     )
 
 
-def _list_carrying(held: ChainReport) -> list[NamedEdge]:
-    """Return the links that carried the contact according to a report. A report in an old format has no route."""
-    return [*pairwise(held.route)] or [link.ends for link in held.links if link.holds]
-
-
 def _list_broken(seen: BreakEvidence, held: ChainReport) -> Iterator[NamedEdge]:
     """Yield the links that had carried the contact and then failed.
 
     The links found in their ends' records come first, and then the links found in reports.
     """
-    carried = _list_carrying(held)
+    carried = list_carrying(held)
     from_s = seen.at_s
     until_s = seen.at_s + min(REPORT_DELAY_S, seen.lasted_s)
     for link in carried:

@@ -32,7 +32,7 @@ class MeasuredContact(ReportedContact, frozen=True, kw_only=True):
     began_s: float | None
     """Mission time of the first report of contact; None if there was none."""
     seconds: float
-    """Time since ``began_s`` in which somebody was inside."""
+    """Time since ``began_s`` in which somebody was inside, and of which no record is missing."""
     by_probes: bool
     """Whether the team reported contact only while its probes came back from each person's device."""
     breaks: tuple[MeasuredBreak, ...]
@@ -42,7 +42,7 @@ def measure_contact(trace: MissionTrace, breaks: Sequence[MeasuredBreak]) -> Mea
     """Return the contact with all persons of a trace, given their breaks; None if :func:`rests_on_reports` is false."""
     if not rests_on_reports(trace):
         return None
-    spells = [one for one in list_spells(trace) if one.state != "outside"]
+    spells = [one for one in list_spells(trace) if one.state not in ("outside", "unrecorded")]
     seconds = math.fsum(one.lasted_s for one in spells)
     lost_s = [one.lasted_s for one in spells if not one.holds]
     return MeasuredContact(
@@ -87,12 +87,13 @@ def describe_evidence(one: MeasuredContact) -> str:
     return "measured by probes" if one.by_probes else "as the team reported it"
 
 
-def describe_contact(missions: Sequence[MeasuredContact]) -> str:
+def describe_contact(missions: Sequence[MeasuredContact], *, lacks_records: bool = False) -> str:
     """Return the mean share of contact in some missions in words, with its evidence and the time that it covers."""
     first = missions[0]
     by_map = fmean(one.by_map for one in missions)
     if all(one.began_s is None for one in missions):
-        return f"never, {describe_evidence(first)}"
+        return f"never{' in the recorded time' if lacks_records else ''}, {describe_evidence(first)}"
     unmeasured = f" ({100.0 * by_map:.1f} % by the map alone)" if round(by_map, 3) else ""
     share = fmean(one.share for one in missions)
-    return f"{100.0 * share:.1f} % of the time since first contact, {describe_evidence(first)}{unmeasured}"
+    time = "the recorded time" if lacks_records else "the time"
+    return f"{100.0 * share:.1f} % of {time} since first contact, {describe_evidence(first)}{unmeasured}"

@@ -22,6 +22,7 @@ from launcher.review.judging.safety.bystander_contacts import BystanderContact
 from launcher.review.trace.hold_ups import find_hold_ups
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.review.trace.published_tracks import tracks_of
+from launcher.review.trace.unrecorded_spans import is_recorded
 from launcher.wording import counted, in_prose
 from protocol.messages import TrackReport
 
@@ -125,7 +126,17 @@ def find_setbacks(
         *_touched(touches),
         *_full_channel(trace),
     )
-    return tuple(one for one in found if not (trace.without and one.kind in NEEDING_ALL_PLANNERS))
+    certain = (setback for setback in found if not _rests_on_missing_records(setback, trace))
+    return tuple(one for one in certain if not (trace.without and one.kind in NEEDING_ALL_PLANNERS))
+
+
+def _rests_on_missing_records(setback: Setback, trace: MissionTrace) -> bool:
+    """Whether a setback says how the mission ended, although the records of that end are missing."""
+    if is_recorded(trace.unrecorded, trace.duration_s):
+        return False
+    if setback.kind in ("peer_lost", "robot_gave_up"):
+        return setback.who in trace.unrecorded[-1].peers
+    return setback.kind == "contact_lost"
 
 
 def _lost_contact(
@@ -274,6 +285,8 @@ def _unranged(trace: MissionTrace, name: str) -> Iterator[Setback]:
     lacked = f"{'pose of' if person.is_robot else 'range to'} {trace.naming.call(name)}"
 
     def is_unlocated(from_s: float, to_s: float) -> bool:
+        if any(from_s < span.until_s and span.from_s < to_s for span in trace.unrecorded):
+            return False
         return to_s - from_s >= UNRANGED_S and _count_unlocated_s(tracks, from_s, to_s) >= UNRANGED_S
 
     if not ranged_s and person.is_ranged and is_unlocated(person.inside_s[0], until_s):

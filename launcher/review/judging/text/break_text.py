@@ -70,6 +70,7 @@ def word_break(one: Break, naming: Naming = PERSONS) -> BreakWords:
     """Return the time, place, cause, remedy and details of a break in words."""
     shown = one.shown
     whose = f"{shown.agent} " if is_named(shown.agent) else ""
+    pieces = _count_pieces(len(one.pieces))
     unmeasured = " (unmeasured)" if one.is_missed else ""
 
     details = [*_tell_measured(one.measured, naming)] if one.measured else []
@@ -78,7 +79,7 @@ def word_break(one: Break, naming: Naming = PERSONS) -> BreakWords:
     details += _tell_truth(one, naming)
 
     return BreakWords(
-        time=f"{shown.at_s:.1f} s, for {shown.lasted_s:.1f} s{unmeasured}",
+        time=f"{shown.at_s:.1f} s, for {shown.lasted_s:.1f} s{pieces}{unmeasured}",
         place=whose + _name_place(shown),
         cause=name_cause(one, naming),
         remedy=_name_remedy(one, naming),
@@ -109,6 +110,10 @@ def name_closers(true: ChainBreak, naming: Naming = PERSONS) -> str:
 # --- The headline
 
 
+def _count_pieces(count: int) -> str:
+    return f" in {count} breaks" if count > 1 else ""
+
+
 def _name_place(shown: MeasuredBreak | ChainBreak) -> str:
     is_belief = isinstance(shown, MeasuredBreak)
     if shown.room:
@@ -130,12 +135,20 @@ def _name_beginning(one: Break, naming: Naming) -> str:
     if diagnosis is not None and diagnosis.cause != "unknown":
         return CAUSE_CLAUSES[diagnosis.cause].format(who=naming.call(diagnosis.who), agent=naming.call(shown.agent))
     if isinstance(shown, ChainBreak):
-        return name_true_failure(shown, naming)
+        return _name_true_beginning(shown, naming)
     if one.true:
-        return f"{one.basis}, {name_true_failure(one.true[0], naming)}"
+        return f"{one.basis}, {_name_true_beginning(one.true[0], naming)}"
     if one.basis:
         return f"messages failed, although {one.basis} the links allowed contact"
     return "the records do not tell why"
+
+
+def _name_true_beginning(true: ChainBreak, naming: Naming) -> str:
+    """Return what truly began a break. A member that only happened to keep the last link is not named."""
+    if not true.is_off_route or not true.moved or true.dead_radio or true.shut or true.agent not in true.link:
+        return name_true_failure(true, naming)
+    person = naming.call(true.agent)
+    return f"all links to {person} grew too weak" if true.by_radio else f"the chain lost sight of {person}"
 
 
 def _find_blind_wait(shown: MeasuredBreak | ChainBreak) -> RobotWait | None:
@@ -274,14 +287,15 @@ def _tell_truth(one: Break, naming: Naming) -> Iterator[str]:
         return
 
     lasted_s = sum(piece.lasted_s for piece in one.true)
-    pieces = f" in {len(one.true)} breaks" if len(one.true) > 1 else ""
-    time = f"{first.at_s:.1f} s, for {lasted_s:.1f} s{pieces}"
+    time = f"{first.at_s:.1f} s, for {lasted_s:.1f} s{_count_pieces(len(one.true))}"
     yield f"{basis}, contact broke at {time}, {_name_place(first)}: {clauses}."
 
 
 def _list_true_clauses(first: ChainBreak, last: ChainBreak, naming: Naming) -> Iterator[str]:
     """Yield clauses on what failed, what the team did and believed, and what held robots up. Some may be empty."""
     yield name_true_failure(first, naming)
+    if first.is_off_route:
+        yield "that was the last link, and the team's route did not use it"
     if first.response is not None:
         yield describe_response(first.response)
 

@@ -27,6 +27,7 @@ from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import Takeover
 from launcher.review.trace.robot_waits import describe_shares, describe_wait
 from launcher.review.trace.shown_positions import on_storey
+from launcher.review.trace.unrecorded_spans import describe_unrecorded
 from launcher.wording import counted
 
 MOST_ALARMS: Final = 10
@@ -69,10 +70,10 @@ def tell_basis(metrics: Metrics) -> str:
 
 
 def tell_measured(metrics: Metrics) -> list[tuple[str, str]]:
-    """Return rows of title and text for the contact that the team has measured, and for the first alarms."""
-    rows = []
+    """Return rows of title and text for missing records, the measured contact, and the first alarms."""
+    rows = [("unrecorded", f"{describe_unrecorded(span)}; no figure covers that time") for span in metrics.unrecorded]
     if (measured := metrics.measured) is not None:
-        rows.append(("contact", describe_contact([measured])))
+        rows.append(("contact", describe_contact([measured], lacks_records=bool(metrics.unrecorded))))
     rows += (("alarm", describe_alarm(one)) for one in metrics.alarms[:MOST_ALARMS])
     if (more := len(metrics.alarms) - MOST_ALARMS) > 0:
         rows.append(("alarm", f"and {more} more"))

@@ -38,8 +38,9 @@ def counted_shares(metrics: Metrics) -> tuple[Shares, str]:
 
     The time of the search for the person is excluded.
     """
+    time = "the recorded time" if metrics.unrecorded else "the time"
     if metrics.since_found is not None:
-        return metrics.since_found, f"the time since {'everybody' if metrics.persons else metrics.naming.the} was found"
+        return metrics.since_found, f"{time} since {'everybody' if metrics.persons else metrics.naming.the} was found"
     if metrics.since_first_deployment is not None:
-        return metrics.since_first_deployment, "the time since the first deployment"
-    return metrics.whole_run, "the time"
+        return metrics.since_first_deployment, f"{time} since the first deployment"
+    return metrics.whole_run, time

@@ -38,7 +38,7 @@ def list_told_breaks(metrics: Metrics) -> ToldBreaks:
     told = []
     for number, one in enumerate(list_breaks(metrics), 1):
         shown = one.shown
-        until_s = shown.at_s + shown.lasted_s
+        until_s = one.until_s
         has_ended = until_s < metrics.duration_s - LEAST_S
         text = _announce(number, word_break(one, metrics.naming))
         told.append(ToldBreak(agent=shown.agent, at_s=shown.at_s, until_s=until_s if has_ended else None, text=text))
@@ -94,9 +94,10 @@ def _break(trace: MissionTrace, number: int, contact_break: Break) -> Iterator[M
     yield MissionEvent(at_s, "contact", "error", f"{headline}\nRemedy: {words.remedy}.")
 
     until_s = min(trace.duration_s, trace.persons[shown.agent].inside_s[1])
-    if shown.at_s + shown.lasted_s < until_s - half_s:
+    if contact_break.until_s < until_s - half_s:
         how = _tell_ending(contact_break.true[-1], trace.naming) if contact_break.true else ""
-        yield MissionEvent(at_s + shown.lasted_s, "contact", "info", f"Break {number} ended{how}.")
+        ended_s = at_s + contact_break.until_s - shown.at_s
+        yield MissionEvent(ended_s, "contact", "info", f"Break {number} ended{how}.")
 
 
 def _tell_ending(true: ChainBreak, naming: Naming) -> str:

@@ -24,6 +24,7 @@ from launcher.review.judging.text.verdict_troubles import (
     tell_injected_faults,
     tell_maydays,
     tell_notes,
+    tell_unrecorded,
 )
 
 MOST_LINES: Final = 20
@@ -43,7 +44,8 @@ def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES
     has_failed = any(metrics.failures for metrics in missions.values())
     failures = [*tell_failures(missions)]
 
-    urgent = [*tell_maydays(missions), *(failures if has_failed else []), *tell_incidents(missions)]
+    urgent = [*tell_maydays(missions), *tell_unrecorded(missions)]
+    urgent += [*(failures if has_failed else []), *tell_incidents(missions)]
     contact = [*tell_contact(missions)]
     person = [*tell_progress(missions), *tell_located(missions)]
     no_failures = [] if has_failed else failures

@@ -33,7 +33,8 @@ class _NumberedBreak(NamedTuple):
 
     @property
     def lasted_s(self) -> float:
-        return self.contact_break.shown.lasted_s
+        """The longer of the measured and the true length."""
+        return max(self.contact_break.shown.lasted_s, sum(piece.lasted_s for piece in self.contact_break.true))
 
 
 def tell_contact(missions: MeasuredMissions) -> Iterator[Entry]:
@@ -42,6 +43,10 @@ def tell_contact(missions: MeasuredMissions) -> Iterator[Entry]:
     shares = {seed: counted_shares(metrics)[0] for seed, metrics in missions.items()}
     true = {seed: share.chain_connected for seed, share in shares.items() if share.chain_connected is not None}
     measured = {seed: metrics.measured for seed, metrics in missions.items() if metrics.measured is not None}
+    lacks_records = bool(first.unrecorded)
+    if lacks_records and first.contact_began_s is None:
+        yield "Contact", "unknown, because records are missing"
+        return
     if not true and not measured:
         yield "Contact", "unknown, because the team has recorded no report of it"
         return
@@ -53,10 +58,9 @@ def tell_contact(missions: MeasuredMissions) -> Iterator[Entry]:
     period = counted_shares(max(missions.values(), key=lambda metrics: metrics.since_found is not None))[1]
     if not measured:
         text = f"{100.0 * fmean(true.values()):.1f} % of {period}"
-    elif true:
-        text = f"{describe_contact([*measured.values()])}; {basis} {100.0 * fmean(true.values()):.1f} % of {period}"
     else:
-        text = describe_contact([*measured.values()])
+        text = describe_contact([*measured.values()], lacks_records=lacks_records)
+        text += f"; {basis} {100.0 * fmean(true.values()):.1f} % of {period}" if true else ""
 
     everybody = f"all {first.naming.noun}s, " if first.persons else ""
     qualified = tell_basis(first) + _tell_outages(missions) if true else ""
@@ -100,8 +104,13 @@ def tell_crew(missions: MeasuredMissions) -> Iterator[Entry]:
     for name in sorted(shares, key=shares.__getitem__):
         breaks = (one.measured.breaks if one.measured else one.chain_breaks or () for one in inside[name])
         lengths_s = [one.lasted_s for own in breaks for one in own]
-        yield name, f"in contact {100.0 * shares[name]:.1f} %, {count_breaks(lengths_s)}"
+        yield name, f"in contact {100.0 * shares[name]:.1f} %, {count_breaks(lengths_s)}{_qualify(missions)}"
     yield from ((name, "never came in") for name in crew if name not in shares)
+
+
+def _qualify(missions: MeasuredMissions) -> str:
+    """Return the end of a clause whose figures leave out the time of which records are missing."""
+    return " in the recorded time" if first_of(missions).unrecorded else ""
 
 
 def _share_of(person: PersonFigures) -> float:
@@ -119,7 +128,9 @@ def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterat
         for number, contact_break in enumerate(list_breaks(metrics), 1)
     ]
     if not breaks:
-        if any(metrics.contact_began_s is not None for metrics in missions.values()):
+        if first_of(missions).unrecorded:
+            yield "Breaks", "unknown, because records are missing; the recorded time has no break"
+        elif any(metrics.contact_began_s is not None for metrics in missions.values()):
             yield "Breaks", "none"
         return
 
@@ -128,7 +139,7 @@ def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterat
         told = sorted(breaks, key=lambda one: -one.lasted_s)[:MOST_BREAKS]
     each = f", counted for each {naming_of(missions).noun}" if len(first_of(missions).persons) > 1 else ""
     longest = f"; the longest {len(told)}:" if len(told) < len(breaks) else ""
-    yield "Breaks", _count(breaks, each) + longest
+    yield "Breaks", _count(breaks, name_truth(first_of(missions).reported), each + _qualify(missions)) + longest
 
     for seed, number, contact_break in told:
         words = word_break(contact_break, naming_of(missions))
@@ -139,8 +150,19 @@ def tell_breaks(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterat
             yield from _in_two_lines(heading, words)
 
 
-def _count(breaks: Sequence[_NumberedBreak], how: str) -> str:
-    text = f"{len(breaks)}, {sum(one.lasted_s for one in breaks):.1f} s in total{how}"
+def _count(breaks: Sequence[_NumberedBreak], truth: str, how: str) -> str:
+    """Return the number of breaks with their measured and their true total. ``truth`` has the words for the latter."""
+    measured_s = sum(piece.lasted_s for listed in breaks for piece in listed.contact_break.measured_pieces)
+    true_s = sum(piece.lasted_s for listed in breaks for piece in listed.contact_break.true)
+    has_both = any(listed.contact_break.basis for listed in breaks)
+
+    if has_both and measured_s:
+        totals = f"{measured_s:.1f} s in total as measured, and {true_s:.1f} s {truth}"
+    elif measured_s:
+        totals = f"{measured_s:.1f} s in total as measured"
+    else:
+        totals = f"{true_s:.1f} s in total by positions and walls"
+    text = f"{len(breaks)}, {totals}{how}"
     if missed := sum(one.contact_break.is_missed for one in breaks):
         text += f"; the team did not measure {'it' if len(breaks) == 1 else f'{missed} of them'}"
     return text

@@ -6,12 +6,14 @@ from collections.abc import Iterator, Mapping
 from itertools import groupby
 from typing import Final
 
+from launcher.review.judging.breaks.break_rules import RELIEVE_HOST
 from launcher.review.judging.breaks.injected_faults import InjectedFault
 from launcher.review.judging.figures.setbacks import SETBACKS, SetbackKind
 from launcher.review.judging.report import Metrics
 from launcher.review.judging.text.figure_text import OVERLOADED_S
 from launcher.review.judging.text.measured_missions import Entry, MeasuredMissions, with_seed
 from launcher.review.trace.maydays import describe_mayday
+from launcher.review.trace.unrecorded_spans import describe_unrecorded
 from launcher.wording import counted
 
 MOST_FAULTS: Final = 2
@@ -31,12 +33,21 @@ _REMEDIES: Final[Mapping[SetbackKind, str]] = {
 }
 """Remedies for the kinds of incident that are not breaks, and whose own text has no remedy."""
 
+_FROM_SLOW_HOSTS: Final = ("messages_failed", "full_channel")
+"""The kinds of incident that an overloaded host explains."""
+
 
 def tell_maydays(missions: MeasuredMissions) -> Iterator[Entry]:
     """Yield an entry for each call for help."""
     for seed, metrics in missions.items():
         for call in metrics.maydays:
             yield "MAYDAY", f"{with_seed(missions, seed)}{describe_mayday(call).rstrip()} “{call.text}”"
+
+
+def tell_unrecorded(missions: MeasuredMissions) -> Iterator[Entry]:
+    """Yield an entry for each time of which records are missing."""
+    for metrics in missions.values():
+        yield from (("UNRECORDED", describe_unrecorded(span)) for span in metrics.unrecorded)
 
 
 def tell_failures(missions: MeasuredMissions) -> Iterator[Entry]:
@@ -63,8 +74,14 @@ def tell_incidents(missions: MeasuredMissions) -> Iterator[Entry]:
         else:
             seed, first = same[0]
             yield "INCIDENT", f"in {len(dict(same))} of {len(missions)} missions; with seed {seed}, {first.text}"
-        if kind in _REMEDIES:
+        if kind in _FROM_SLOW_HOSTS and all(_is_overloaded(missions[seed]) for seed, _ in same):
+            yield "  remedy", RELIEVE_HOST
+        elif kind in _REMEDIES:
             yield "  remedy", _REMEDIES[kind]
+
+
+def _is_overloaded(metrics: Metrics) -> bool:
+    return metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S
 
 
 def tell_injected_faults(missions: MeasuredMissions, *, is_whole: bool = False) -> Iterator[Entry]:
@@ -112,7 +129,7 @@ def tell_notes(missions: MeasuredMissions) -> Iterator[Entry]:
         notes.append(f"drivers reported {counted(troubles, 'fault')}")
     if (factor := min(metrics.real_time_factor for metrics in every)) < 1.0:
         notes.append(f"mission time passed at {100.0 * factor:.0f} % of real time")
-    if any(metrics.lateness is not None and metrics.lateness.p99_s > OVERLOADED_S for metrics in every):
+    if any(map(_is_overloaded, every)):
         notes.append("the host was too slow for this team")
     if noted := [text for metrics in every for text in metrics.noted_failures]:
         more = f" (and {len(noted) - MOST_NOTED} more)" if len(noted) > MOST_NOTED else ""

@@ -20,6 +20,7 @@ from launcher.review.judging.referee import record_verdicts
 from launcher.review.judging.storage.recorded_setting import SETTING, Setting
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import ChainReport, EstimateReport, EstimatorReport, LikelyRoom, TrackReport
+from tests.launcher.review.judging import made_traces
 from tests.launcher.review.judging.two_storeys import FIRST, at, house, walks
 from tests.missions import make_mission
 from tests.promises.commits import FOLDERS
@@ -95,6 +96,19 @@ def test_a_simulation_in_a_building_has_its_storeys_and_users_text_stays_text(tm
     assert (last["x_m"], last["y_m"], last["storey"]) == (10.0, 6.0, "first")
     contact = {row["time_s"]: (row["true_contact"], row["reported_contact"]) for row in read(tmp_path, "contact")}
     assert [contact[time_s] for time_s in (0.95, 1.05, 2.95, 3.05)] == [(1, None), (1, 1), (0, 1), (0, None)]
+
+
+def test_a_body_that_coasts_has_its_true_velocity(tmp_path: Path) -> None:
+    mission = make_mission((1.0, 1.0), (2.0, 1.0), [(3.0, 1.0)])
+    recorder = RerunRecorder(file := tmp_path / "coast.rrd", team="team", recording_id="run", peer="simulation")
+    recorder.attach(SETTING, Setting.of(mission, made_traces.CORNER))
+    for record in made_traces.tracks("robot1", lambda time_s: (1.0 + 1.7 * time_s, 3.0 - 0.5 * time_s), end_s=1.0):
+        recorder.record(*record)  # the robot reports the velocity 0
+    recorder.close()
+    assert CliRunner().invoke(app, ["review", str(file), "--csv", str(tmp_path)]).exit_code == 0
+
+    velocities = [(row["velocity_x_m_s"], row["velocity_y_m_s"]) for row in read(tmp_path, "tracks")]
+    assert velocities == [(None, None)] + [(1.7, -0.5)] * 10
 
 
 def test_a_file_in_place_of_the_folder_is_refused(tmp_path: Path) -> None:

@@ -60,7 +60,8 @@ def test_a_simulation_has_the_verdict_of_a_real_walk_with_the_truth_beside_it():
         "80.0 % of the time since first contact, measured by probes; in truth 78.0 % of the time; "
         "first contact at 0.0 s"
     )
-    assert real["Breaks"] == simulated["Breaks"] == "1, 2.0 s in total"
+    assert real["Breaks"] == "1, 2.0 s in total as measured"
+    assert simulated["Breaks"] == "1, 2.0 s in total as measured, and 2.2 s in truth"
     assert real["Break 1"].startswith("4.0 s, for 2.0 s, near (4.5, 1.0) m: ")
     assert "within 2.0 m of (4.5, 1.0) m" in real["  details"]
     assert "In truth, contact broke at 3.5 s, for 2.2 s, at (3.0, 1.0) m: the person was down" in simulated["  details"]
@@ -71,7 +72,8 @@ def test_a_true_break_that_the_team_missed_is_listed_too():
     mission, records = a_walk(is_real=False)
     run = review(mission, [(*one[:2], chain(True)) if one[2] == chain(False) else one for one in records])
     assert [one.is_missed for one in list_breaks(run.metrics)] == [True]
-    assert dict(tell_verdict({1: run.metrics}))["Breaks"] == "1, 2.2 s in total; the team did not measure it"
+    total = dict(tell_verdict({1: run.metrics}))["Breaks"]
+    assert total == "1, 2.2 s in total by positions and walls; the team did not measure it"
     assert "The team did not measure this break" in RunPage("walk", run, complete=True).write()
 
 

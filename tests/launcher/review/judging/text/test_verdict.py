@@ -38,7 +38,7 @@ def test_the_worst_comes_first_and_then_contact_since_the_person_was_found() -> 
         ("Progress", "the simulated person walked 0 m in 10 s"),
         ("Located", "by the position that the person reported"),
         ("Failures", "none: no collision, broken safety rule or exception was recorded"),
-        ("Breaks", "1, 2.0 s in total"),
+        ("Breaks", "1, 2.0 s in total by positions and walls"),
         ("Break 1", "8.0 s, for 2.0 s, at (9.0, 2.0) m: robot1 was down"),
         ("  remedy", "check the power and the radio of robot1"),
     ]
@@ -51,7 +51,7 @@ def test_a_mission_that_never_finds_the_person_lowers_the_mean_and_is_named() ->
         "41.7 % of the time since the person was found (mean of 3 missions); no contact at all in 1 of them"
     )
     assert verdict["Worst"] == "0.0 % with seed 1"
-    assert verdict["Breaks"] == "2, 6.0 s in total"
+    assert verdict["Breaks"] == "2, 6.0 s in total by positions and walls"
     assert ("Seed 3", "6.0 s, for 4.0 s, at (9.0, 2.0) m: robot1 was down") in entries
 
 
