@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import io
 import os
+import sys
 from typing import Annotated
 
 import typer
@@ -111,6 +113,8 @@ def _main(
 
 def main() -> None:
     """Run the console script."""
+    if isinstance(sys.stdout, io.TextIOWrapper):  # Python already escapes such letters on stderr
+        sys.stdout.reconfigure(errors="replace")  # a room's name may have letters that the output's encoding lacks
     DISPLAY.set(progress_bar)
     app()
 

@@ -9,6 +9,7 @@ import os
 import reprlib
 import sys
 import textwrap
+import time
 from collections.abc import Callable, Iterator
 from contextvars import ContextVar
 from typing import Any, TextIO
@@ -38,6 +39,9 @@ EVENT_WIDTH = 100
 
 HEADING_WIDTH = 10
 """Least width of the heading of an event, in characters."""
+
+PROGRESS_PERIOD_S = 5.0
+"""Least time between two lines of progress."""
 
 _PIPE_WIDTH = 10_000
 
@@ -120,10 +124,20 @@ def print_table(table: RenderableType, console: Console = out) -> None:
         console.print(text, soft_wrap=True)
 
 
+def may_redraw(console: Console) -> bool:
+    """Whether a console can overwrite its own lines. A job in the background would overwrite the lines of the shell."""
+    if not console.is_terminal or console.is_dumb_terminal:
+        return False
+    try:
+        return os.tcgetpgrp(console.file.fileno()) == os.getpgrp()
+    except OSError:  # this terminal has no jobs
+        return True
+
+
 @contextlib.contextmanager
 def busy(text: str) -> Iterator[None]:
     """Show a spinner while the block runs, but only on a terminal. The spinner's thread ends with the block."""
-    if not err.is_terminal:
+    if not may_redraw(err):
         yield
         return
     with err.status(text):
@@ -136,7 +150,7 @@ def progress_bar(text: str) -> Iterator[Callable[[float], None]]:
     from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
 
     columns = TextColumn("{task.description}", markup=False), BarColumn(bar_width=24), TaskProgressColumn()
-    with Progress(*columns, console=err, transient=True, auto_refresh=False, disable=not err.is_terminal) as progress:
+    with Progress(*columns, console=err, transient=True, auto_refresh=False, disable=not may_redraw(err)) as progress:
         task = progress.add_task(printable(text), total=100)
 
         def advance(share: float) -> None:
@@ -144,6 +158,22 @@ def progress_bar(text: str) -> Iterator[Callable[[float], None]]:
                 progress.update(task, completed=percent, refresh=True)
 
         yield advance
+
+
+class ProgressLines:
+    """Prints progress on stderr where no bar can be drawn, as in a pipe or a log."""
+
+    def __init__(self) -> None:
+        self._text = ""
+        self._next_s = -math.inf
+
+    def tell(self, text: str, *, is_last: bool = False) -> None:
+        """Print a line if it is new. Unless it is the last, it is skipped if the previous line is recent."""
+        is_due = is_last or time.monotonic() >= self._next_s
+        if is_due and text != self._text and not may_redraw(err):
+            self._text = text
+            self._next_s = time.monotonic() + PROGRESS_PERIOD_S
+            tell(text, err)
 
 
 def complain(text: str) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from ipaddress import ip_address
 from pathlib import Path
 from typing import Annotated
@@ -52,7 +53,8 @@ def console(
         else:
             folder = RunFolder.find(run)
             if folder.recording.is_file():
-                raise ScenarioFault(f"{folder.path} is over: `sightline review {folder.path} --console` plays it")
+                replay = shlex.join(["sightline", "review", str(folder.path), "--console"])
+                raise ScenarioFault(f"{folder.path} is over: `{replay}` plays it")
             note = None if exposed else folder.console
             team = join_run(folder, speaker, leads=(folder.path / CONTROL).exists())
         if exposed and not team.has_keys:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import signal
 import sys
 import threading
 import time
@@ -13,6 +12,7 @@ import typer
 
 from launcher.commands.console import Listen, is_exposed_address
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.signals import on_ending
 from launcher.terminal import plainly
 from launcher.wording import in_prose, table_of
 
@@ -65,8 +65,7 @@ def device(
         identity_of(mission, name, time.time)  # no address is printed if the key is missing
         own = read_certificate(certificate, key)
         ended = threading.Event()
-        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-            signal.signal(number, lambda *_: ended.set())
+        on_ending(lambda *_: ended.set())
         person_number = mission.persons.index(mission.entry(name))
         with page_served(PhoneDoor(folder, mission.team, name, listen, person_number), port, own):
             while not (ended.is_set() or folder.recording.is_file()):  # the next run needs the port

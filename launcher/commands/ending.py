@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING
 
 from launcher.terminal import complain, tell
 
@@ -11,9 +11,6 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
     from launcher.review.judging.conclusion import MeasuredRun
     from launcher.review.judging.text.measured_missions import MeasuredMissions
-
-REPORT: Final = "report.html"
-"""The name of the report in the folder of a run."""
 
 
 def print_verdict(missions: MeasuredMissions, files: Sequence[tuple[str, str]], *, verbose: bool) -> None:
@@ -37,9 +34,16 @@ def print_failures(failures: Sequence[str]) -> None:
 def conclude_with_report(folder: RunFolder) -> MeasuredRun:
     """Merge and measure the recordings of a run that has ended, and write its report into its folder."""
     from launcher.review.judging.conclusion import conclude_run
-    from launcher.review.pages.run_page import RunPage
 
     run = conclude_run(folder)
-    page = RunPage(folder.path.resolve().name, run, complete=True).write()
-    (folder.path / REPORT).write_text(page, encoding="utf-8")
+    write_report(folder, run)
     return run
+
+
+def write_report(folder: RunFolder, run: MeasuredRun) -> None:
+    """Write the report of a run that has ended into its folder."""
+    from launcher.review.pages.run_page import RunPage
+    from planning.map_files.own_json import write_atomically
+
+    page = RunPage(folder.path.resolve().name, run, complete=True).write()
+    write_atomically(folder.report, page.encode())

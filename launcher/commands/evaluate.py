@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import shlex
 import sys
 import textwrap
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from itertools import compress, product
 from pathlib import Path
@@ -14,7 +16,7 @@ import typer
 
 from launcher.commands.options import ClusterOption, check_recording, look_in_present_folder, machines_of
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import busy, check_option, err, plainly, print_table, tell
+from launcher.terminal import ProgressLines, busy, check_option, complain, err, may_redraw, plainly, print_table, tell
 from launcher.wording import counted, printable
 
 if TYPE_CHECKING:
@@ -31,6 +33,9 @@ MOST_SEEDS = 10000
 
 TABLE_WIDTH = 100
 """Number of the terminal's columns that a table may fill."""
+
+MISSIONS = "missions.jsonl"
+"""The file in the output folder that stores each mission."""
 
 
 @dataclass
@@ -186,8 +191,29 @@ def evaluate(
 
         with machines_of(cluster) as machines:
             evaluation = _plan(maps, options, label or [])
-            _run(evaluation, output, record, machines, resumes=resume)
-        _report(evaluation, _replay(evaluation.replays), output, record)
+            with _resumable(evaluation, output):
+                _run(evaluation, output, record, machines, resumes=resume)
+        with _resumable(evaluation, output):
+            _report(evaluation, _replay(evaluation.replays), output, record)
+
+
+@contextlib.contextmanager
+def _resumable(evaluation: _Evaluation, output: Path) -> Iterator[None]:
+    """After Ctrl-C in the block, say which missions are stored and how to go on, and end the command."""
+    try:
+        yield
+    except KeyboardInterrupt as problem:
+        total = len(evaluation.floors) * evaluation.settings.missions_per_floor
+        stored = f"{len(evaluation.outcomes)} of {counted(total, 'mission')}"
+        complain(f"interrupted; {output / MISSIONS} holds {stored}")
+
+        words = ["sightline", *sys.argv[1:]]
+        if any(outcome.plug_ins for outcome in evaluation.outcomes):
+            words += [] if "--resume" in words else ["--resume"]
+            tell(f"To go on with your own code unchanged: {shlex.join(words)}", err)
+        else:
+            tell(f"To go on: {shlex.join(words)}", err)
+        raise typer.Exit(130) from problem
 
 
 def _plan(maps: list[str], options: Options, given_labels: list[str]) -> _Evaluation:
@@ -244,9 +270,10 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     from launcher.simulate.evaluation.outcomes import OutcomeFile
     from launcher.simulate.evaluation.reuse import StoredMissions
 
-    file = OutcomeFile(output / "missions.jsonl", lambda text: tell(text, err))
+    file = OutcomeFile(output / MISSIONS, lambda text: tell(text, err))
     stored = StoredMissions(file.read_all(), evaluation.sources, resumes=resumes)
     total = len(evaluation.floors) * evaluation.settings.missions_per_floor
+    lines = ProgressLines()
 
     # The tables of a large map fill much memory, so each map runs in a round of its own. But all maps of a benchmark
     # tier share one round, because they are small, and each has too few missions to keep the cores busy.
@@ -259,17 +286,21 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
             batch = Batch(floors, evaluation.settings, stored, None if evaluation.outcomes else record)
         _explain_repeats(batch, name, output)
 
-        done = list(batch.reused)
+        earlier = len(evaluation.outcomes)
+        evaluation.outcomes += batch.reused
+        lines.tell(f"{len(evaluation.outcomes)} of {counted(total, 'mission')} done")
         missions = batch.run(file, machines)  # forks, so it comes before the progress bar starts
         columns = (*Progress.get_default_columns()[:-1], MofNCompleteColumn(), TimeRemainingColumn())
-        with Progress(*columns, console=err, transient=True, disable=not err.is_terminal) as progress:
-            task = progress.add_task(name, total=total, completed=len(evaluation.outcomes) + len(done))
+        with Progress(*columns, console=err, transient=True, disable=not may_redraw(err)) as progress:
+            task = progress.add_task(name, total=total, completed=len(evaluation.outcomes))
             for outcome in missions:
-                done.append(outcome)
+                evaluation.outcomes.append(outcome)
                 progress.update(task, advance=1)
+                count = len(evaluation.outcomes)
+                lines.tell(f"{count} of {counted(total, 'mission')} done", is_last=count == total)
 
-        done = batch.in_order(done)
-        evaluation.outcomes += done
+        done = batch.in_order(evaluation.outcomes[earlier:])
+        evaluation.outcomes[earlier:] = done
         evaluation.reused += len(batch.reused)
         evaluation.replays += batch.list_replays(done)
 

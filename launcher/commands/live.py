@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import contextlib
+import shlex
 import shutil
+import signal
 import sys
 from collections.abc import Iterator
 from difflib import get_close_matches
@@ -14,10 +16,12 @@ from typing import TYPE_CHECKING, Annotated, Any, Literal, get_args
 import typer
 from typer.core import TyperCommand
 
-from launcher.commands.ending import REPORT, conclude_with_report, print_failures, print_verdict
+from launcher.commands.ending import conclude_with_report, print_failures, print_verdict
 from launcher.commands.options import DurationOption, FaultFile, ScenarioOrMap, Verbose, WithConsole, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault, find_scenario
-from launcher.terminal import LONGEST_S, busy, check_option, out, plainly, print_table, tell, tell_wrapped
+from launcher.lasting_output import LastingOutput
+from launcher.signals import on_ending, restored_handlers
+from launcher.terminal import LONGEST_S, busy, check_option, complain, out, plainly, print_table, tell, tell_wrapped
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
@@ -56,9 +60,9 @@ def demo(
     """Run the demo: two simulated Jackals and a router keep a person in contact, and replace a relay that dies."""
     from launcher.describe.scenario_file.run_folder import name_by_time
 
-    with plainly():
+    with LastingOutput() as output, restored_handlers(), plainly():
         name = name_by_time(DEMO) if name is None else name  # the demo's team has another name
-        _run(DEMO, name, duration_s, console=console, live=live, verbose=verbose, factor=real_time_factor)
+        _run(DEMO, name, duration_s, None, output, console=console, live=live, verbose=verbose, factor=real_time_factor)
 
 
 def run(
@@ -72,8 +76,18 @@ def run(
     real_time_factor: RealTimeFactor = None,
 ) -> None:
     """Run a scenario live, with a process for each peer. Leaves a recording and a report in runs/."""
-    with plainly():
-        _run(scenario, name, duration_s, chaos, console=console, live=live, verbose=verbose, factor=real_time_factor)
+    with LastingOutput() as output, restored_handlers(), plainly():
+        _run(
+            scenario,
+            name,
+            duration_s,
+            chaos,
+            output,
+            console=console,
+            live=live,
+            verbose=verbose,
+            factor=real_time_factor,
+        )
 
 
 def order(
@@ -253,7 +267,8 @@ def _run(
     named: str,
     name: str | None,
     duration_s: float | None,
-    chaos: Path | None = None,
+    chaos: Path | None,
+    output: LastingOutput,
     *,
     console: bool,
     live: bool,
@@ -275,6 +290,7 @@ def _run(
 
     @contextlib.contextmanager
     def beside(folder: RunFolder) -> Iterator[None]:
+        output.stop_waiting()  # the peers are forked by now
         with contextlib.ExitStack() as stack:  # imported late, because most runs need no console and no phone page
             if console or live:
                 from launcher.watch.console.beside import show_beside
@@ -310,13 +326,25 @@ def _conclude(outcome: RunOutcome, *, verbose: bool) -> Metrics:
     from launcher.review.judging.text.report_table import render
 
     folder = outcome.folder
-    with busy("Merging the recordings ..."):
-        run = conclude_with_report(folder)
+    review = shlex.join([_command(), "review", str(folder.path)])
+
+    # A terminal that closes sends several hangups. They must end neither this process nor rerun's commands.
+    signal.signal(signal.SIGHUP, signal.SIG_IGN)
+    on_ending(signal.default_int_handler)
+    try:
+        with outcome.lock, busy("Merging the recordings ..."):
+            run = conclude_with_report(folder)
+    except KeyboardInterrupt as problem:
+        complain(f"interrupted; the recordings are kept, and `{review}` merges them and writes the report")
+        raise typer.Exit(130) from problem
+    except OSError as problem:
+        complain(f"{folder.path} cannot be completed ({problem.strerror or problem}); fix that, then run `{review}`")
+        raise typer.Exit(1) from problem
+
     metrics = run.metrics
     if verbose:
         print_table(render(metrics))
-    review = f"{_command()} review {folder.path}"
-    files = [("Report", str(folder.path / REPORT)), ("Details", f"{review} --verbose")]
+    files = [("Report", str(folder.report)), ("Details", f"{review} --verbose")]
     print_verdict({run.mission.seed: metrics}, files, verbose=verbose)
     return metrics
 

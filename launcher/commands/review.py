@@ -1,16 +1,17 @@
-"""``review`` measures a run. It changes the run's folder only when it merges in recordings from other hosts."""
+"""``review`` measures a run. It changes the run's folder only to add missing files, or those of other hosts."""
 
 from __future__ import annotations
 
+import shlex
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from launcher.commands.ending import conclude_with_report, print_failures, print_verdict
+from launcher.commands.ending import conclude_with_report, print_failures, print_verdict, write_report
 from launcher.commands.options import AsJson, GifOption, Verbose, check_folder, check_moving_picture, check_page
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import busy, plainly, print_json, print_table, tell
+from launcher.terminal import busy, plainly, print_json, print_table, tell, warn
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.run_folder import RunFolder
@@ -95,13 +96,11 @@ def review(
         folder = RunFolder.find(run)
         new = sum(folder.take_in(RunFolder(other)) for other in others or ())
         with busy("Measuring ..."):
-            from launcher.review.judging.conclusion import file_to_view, review_run
+            from launcher.review.judging.conclusion import file_to_view
             from launcher.review.judging.storage.recordings import open_viewer
             from launcher.review.judging.text.report_table import render
 
-            if new:
-                conclude_with_report(folder)
-            reviewed = review_run(folder)
+            reviewed = _measure(folder, has_new_recordings=bool(new))
             metrics = reviewed.metrics
         merged = folder.recording.is_file()
 
@@ -143,10 +142,7 @@ def review(
         if as_json:
             print_json({"run": str(folder.path), "recording": str(recording)}, metrics)
         else:
-            tell(
-                f"Run {folder.path}"
-                + ("" if merged else ", which is still running or was killed: these are the figures so far")
-            )
+            tell(f"Run {folder.path}" + ("" if merged else ", which is not concluded: these are the figures so far"))
             if verbose:
                 print_table(render(metrics))
             hint = [] if verbose else [("Details", "add --verbose for all figures, or --console for a replay")]
@@ -157,12 +153,38 @@ def review(
 
         if refusal is not None:
             raise refusal
-        if as_json:
-            return
-        if console:
+        if console and not as_json:
             _play(folder, metrics, browser=show is not False)
-        elif show if show is not None else not files:
+        elif not as_json and (show if show is not None else not files):
             tell(open_viewer(file_to_view(folder, reviewed)))
+    if metrics.unrecorded:
+        raise typer.Exit(1)
+
+
+def _measure(folder: RunFolder, *, has_new_recordings: bool) -> MeasuredRun:
+    """Measure a run. If it has ended without its merged recording, its figures or its report, write these."""
+    from launcher.describe.scenario_file.run_folder import RECORDINGS
+    from launcher.review.judging.conclusion import review_run
+    from launcher.review.judging.storage.recordings import RecordingFault
+
+    if has_new_recordings:
+        return conclude_with_report(folder)
+    lock = folder.lock()
+    if lock is None:  # the run goes on, or belongs to another user
+        return review_run(folder)
+
+    with lock:
+        has_pieces = any((folder.path / RECORDINGS).glob("*.rrd"))  # a run may be kept without them
+        try:
+            if has_pieces and not (folder.recording.is_file() and folder.metrics_file.is_file()):
+                return conclude_with_report(folder)
+            run = review_run(folder)
+            if has_pieces and not folder.report.is_file():
+                write_report(folder, run)
+        except (OSError, RecordingFault) as problem:  # a full disk still allows a look at the figures
+            run = review_run(folder)
+            warn(f"{folder.path} stays incomplete: {problem}")
+        return run
 
 
 def _play(recording: RunFolder | Path, metrics: Metrics | None, *, browser: bool) -> None:
@@ -227,10 +249,13 @@ def _open_alone(recording: Path, *, needs_run: bool) -> None:
     if needs_run:
         raise ScenarioFault(
             f"{recording} is a recording without a run folder, so it can only be shown: run `sightline review "
-            f"{recording}` without options, or with --console or --csv; `sightline simulate` has --json, --report "
-            "and --picture"
+            f"{shlex.quote(str(recording))}` without options, or with --console or --csv; `sightline simulate` has "
+            "--json, --report and --picture"
         )
+    from launcher.review.judging.storage.recording_slices import is_cut_off
     from launcher.review.judging.storage.recordings import open_viewer
 
+    if is_cut_off(recording):
+        warn(f"the end of {recording} is missing, so the viewer shows only a part of the mission")
     tell(f"{recording} is a recording without a run folder: the command that wrote it has printed its figures.")
     tell(open_viewer(recording))

@@ -32,9 +32,11 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.starter.radios import RADIOS, RadioName
 from launcher.terminal import (
     LONGEST_S,
+    ProgressLines,
     busy,
     check_option,
     err,
+    may_redraw,
     only_json,
     plainly,
     print_json,
@@ -214,13 +216,14 @@ def _interruptible() -> Iterator[Callable[[], bool]]:
 
 @contextlib.contextmanager
 def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
-    """Show a bar with the answer so far. The bar uses no thread, because processes for tours are forked meanwhile."""
+    """Show the answer so far, as a bar or in lines. This uses no thread, because tours are forked meanwhile."""
     from rich.progress import BarColumn, Progress, TaskProgressColumn, TextColumn
 
     from launcher.simulate.sizing.sentences import percent, span_of
 
+    lines = ProgressLines()
     columns = BarColumn(bar_width=16), TaskProgressColumn(), TextColumn("{task.description}")
-    with Progress(*columns, console=err, transient=True, auto_refresh=False, disable=not err.is_terminal) as progress:
+    with Progress(*columns, console=err, transient=True, auto_refresh=False, disable=not may_redraw(err)) as progress:
         task = progress.add_task("Simulating tours ...", total=1.0)
 
         def show(answer: SizeAnswer) -> None:
@@ -231,6 +234,7 @@ def _progress_bar() -> Iterator[Callable[[SizeAnswer], None]]:
                     f"{percent(team.contact)} ({span_of(team)})"
                 )
             progress.update(task, completed=answer.progress, description=text, refresh=True)
+            lines.tell(f"{100.0 * answer.progress:3.0f} %  {text}")
 
         yield show
 

@@ -9,6 +9,7 @@ from typing import Annotated
 
 import typer
 
+from launcher.signals import on_ending
 from launcher.terminal import plainly
 
 
@@ -31,7 +32,7 @@ def tak(
         if folder.recording.is_file():
             raise ScenarioFault(f"{folder.path} is over, and TAK shows only a running mission; start one first")
         ended = threading.Event()
-        for number in (signal.SIGTERM, signal.SIGHUP):  # so that the temporary TLS key file is removed
-            signal.signal(number, lambda *_: ended.set())
+        on_ending(lambda *_: ended.set())  # so that the temporary TLS key file is removed
+        signal.signal(signal.SIGINT, signal.default_int_handler)  # Ctrl-C also ends a connection that hangs
         with contextlib.suppress(KeyboardInterrupt):
             feed_tak(folder, to, ended)

@@ -27,6 +27,7 @@ from run to run (:mod:`launcher.watch.device.phone_door`).
 from __future__ import annotations
 
 import contextlib
+import fcntl
 import json
 import platform
 import re
@@ -35,7 +36,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, BinaryIO
 
 import msgspec
 
@@ -82,6 +83,11 @@ class RunFolder:
         return self.path / "metrics.json"
 
     @property
+    def report(self) -> Path:
+        """The page with the figures and pictures of the run."""
+        return self.path / "report.html"
+
+    @property
     def console(self) -> Path:
         """The file with the console's address. Anybody who reads it can give orders."""
         return self.path / "console"
@@ -104,6 +110,19 @@ class RunFolder:
     def owns(self, recording: Path) -> bool:
         """Whether this is the folder of a run, and ``recording`` is its merged recording."""
         return recording == self.recording and self.mission_file.is_file()
+
+    def lock(self) -> BinaryIO | None:
+        """Claim the run for this process and its forks, until they have ended or have closed the returned file.
+
+        Returns:
+            None if another process has claimed the run, or if the folder cannot be written.
+        """
+        with contextlib.suppress(OSError), contextlib.ExitStack() as on_failure:
+            file = on_failure.enter_context(self.mission_file.open("r+b"))  # NFS locks only files that may be written
+            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            on_failure.pop_all()
+            return file
+        return None
 
     @classmethod
     def create(cls, name: str | None, team: str) -> RunFolder:

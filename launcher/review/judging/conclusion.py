@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import errno
+import heapq
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
@@ -11,9 +13,11 @@ from typing import Final
 
 from msgspec import json, structs
 
+from agents.core.records import Unrecorded
 from agents.mission import Mission
 from agents.peer.floor_files import load_floors, load_scenery
 from agents.reporting.recording.recorder import REFEREE, RerunRecorder
+from agents.reporting.recording.recording_spool import read_losses
 from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 from launcher.review.judging.account import record_account
 from launcher.review.judging.report import Metrics, measure
@@ -23,6 +27,7 @@ from launcher.review.trace.kept_records import KeptRecords
 from launcher.review.trace.lean_records import without_drawings
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
+from planning.map_files.own_json import write_atomically
 
 STOPPING_S: Final = 2.0
 """Time within which all peers of a run end."""
@@ -53,13 +58,14 @@ def conclude_run(folder: RunFolder) -> MeasuredRun:
 
     Raises:
         ValueError: recordings, mission or map are missing or damaged.
+        OSError: a file cannot be written.
     """
     merge(folder.path, folder.recording)
     read = _read(folder, folder.recording)
     run = MeasuredRun(*read, _measure(*read))
     _write_account(folder.path / RECORDINGS / _ACCOUNT, run)
     merge(folder.path, folder.recording)
-    folder.metrics_file.write_bytes(json.format(json.encode(run.metrics), indent=1) + b"\n")
+    write_atomically(folder.metrics_file, json.format(json.encode(run.metrics), indent=1) + b"\n")
     return run
 
 
@@ -114,7 +120,10 @@ def recorded(folder: RunFolder) -> Iterator[Path]:
 def _read(folder: RunFolder, recording: Path) -> tuple[Mission, Environment, MissionTrace]:
     mission = folder.read_mission()
     environment, true_floor = load_floors(folder.path, mission)
-    records = KeptRecords((at_s, peer, without_drawings(one)) for at_s, peer, one in stream_records(recording))
+    losses = sorted(read_losses(folder.path / RECORDINGS), key=lambda loss: loss[1])
+    noted = [(from_s, REFEREE, Unrecorded(peer=peer, until_s=until_s)) for peer, from_s, until_s in losses]
+    entries = heapq.merge(stream_records(recording), noted, key=lambda entry: entry[0])
+    records = KeptRecords((at_s, peer, without_drawings(record)) for at_s, peer, record in entries)
     trace = MissionTrace.of(
         records, mission, true_floor=true_floor, scenery=load_scenery(folder.path), space=environment.space
     )
@@ -134,11 +143,15 @@ def _write_account(file: Path, run: MeasuredRun) -> None:
     )
     try:
         recorder.know(run.mission, run.environment)
+        for span in run.trace.unrecorded:  # so that the merged recording needs no loss notes
+            for peer in span.peers:
+                recorder.record(span.from_s, REFEREE, Unrecorded(peer=peer, until_s=span.until_s))
         record_account(recorder, run.mission, run.environment, run.trace, run.metrics)
     finally:
         recorder.close()
     if recorder.is_cut_short:
-        raise ValueError(f"{file} is cut short, probably because the disk is full: make room, and review the run")
+        file.unlink()
+        raise OSError(errno.ENOSPC, "the disk is probably full", str(file))
 
 
 def _measure(mission: Mission, environment: Environment, trace: MissionTrace) -> Metrics:

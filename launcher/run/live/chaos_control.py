@@ -7,12 +7,8 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import os
 import socket
-import sys
-import termios
-import tty
-from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -133,32 +129,3 @@ KEYS: Final = (
     f"Keys: k kills the leader and c cuts it off, for {KEYS_FOR_S:g} s each; p pauses it for {PAUSE_S:g} s.",
     f"      1 to 9 kills that robot for {KEYS_FOR_S:g} s; h heals all links.",
 )
-
-
-@contextlib.contextmanager
-def hearing_keys(pressed: Callable[[str], None]) -> Iterator[bool]:
-    """Listen for single keys if this process is in the foreground of a terminal; yield whether it is.
-
-    Needs a running event loop, which calls ``pressed``. Ctrl-C works as usual.
-    """
-    descriptor = sys.stdin.fileno() if sys.stdin is not None and sys.stdin.isatty() else -1
-    if descriptor < 0 or os.tcgetpgrp(descriptor) != os.getpgrp():
-        yield False
-        return
-    loop = asyncio.get_running_loop()
-    before = termios.tcgetattr(descriptor)
-
-    def read() -> None:
-        typed = os.read(descriptor, 64)
-        if not typed:  # the terminal is gone
-            loop.remove_reader(descriptor)
-        for key in typed.decode("utf-8", "ignore"):
-            pressed(key)
-
-    tty.setcbreak(descriptor)
-    loop.add_reader(descriptor, read)
-    try:
-        yield True
-    finally:
-        loop.remove_reader(descriptor)
-        termios.tcsetattr(descriptor, termios.TCSADRAIN, before)

@@ -69,6 +69,8 @@ class GuestTeam:
             files = RunFolder.create(files.path.name, mission.team)
             plan, true_floor = (None, None) if casting is None else load_floors(home, mission)
             files.write(home / "scenario.toml", self._mission, plan, true_floor, load_scenery(home))
+        self._lock = files.lock()
+        """Keeps ``sightline review`` from concluding the run while the peers record."""
 
         roster = [entry.name for entry in mission.roster]
         self._bodies = BodyPlaces(self.folder / BODIES, mission.bodies, create=not is_rejoining)
@@ -141,6 +143,8 @@ class GuestTeam:
         """End the processes."""
         await self._supervisor.stop()
         self._journal.close()
+        if self._lock is not None:
+            self._lock.close()
 
     def _main_time_s(self, clock: ClockMatch, own_s: float) -> float:
         """Return the mission time by the main host's clock."""

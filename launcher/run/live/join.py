@@ -11,7 +11,6 @@ import asyncio
 import contextlib
 import math
 import secrets
-import signal
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -33,6 +32,7 @@ from agents.peer.sensor_loading import check_sensor
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.kernels import load, warm_up
+from launcher.lasting_output import LastingOutput
 from launcher.run.hosts.clock_match import ClockMatch
 from launcher.run.hosts.host_folder import (
     check_keys,
@@ -61,6 +61,7 @@ from launcher.run.hosts.uplink import Uplink
 from launcher.run.live.clean_server import CleanServer, Team
 from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.guest_team import GuestTeam
+from launcher.signals import ending_signals
 from launcher.terminal import busy, tell_wrapped
 from protocol.buses.zenoh_settings import BusUnavailable
 
@@ -93,19 +94,21 @@ def join_team(
             raise ScenarioFault(f"{name} is not a peer of another host: choose one of {', '.join(elsewhere(mission))}")
     check_keys(mission, names)
 
-    if are_routers(mission, names):
-        _check_plug_ins(home, mission, names)
-        casting = None
-        team = None
-    else:
-        casting, team = _load_casting(home, mission, names, console)
+    with LastingOutput() as output:
+        if are_routers(mission, names):
+            _check_plug_ins(home, mission, names)
+            casting = None
+            team = None
+        else:
+            casting, team = _load_casting(home, mission, names, console)
 
-    import_all(routers_only=casting is None)
-    forks = CleanServer(team, len(names)) if LOADED else ForkServer(casting)  # before there are threads
-    try:
-        return asyncio.run(_Guest(home, mission, casting, names, console, beside).take_part(forks))
-    finally:
-        forks.close()
+        import_all(routers_only=casting is None)
+        forks = CleanServer(team, len(names)) if LOADED else ForkServer(casting)  # before there are threads
+        output.stop_waiting()
+        try:
+            return asyncio.run(_Guest(home, mission, casting, names, console, beside).take_part(forks))
+        finally:
+            forks.close()
 
 
 def _check_plug_ins(home: Path, mission: Mission, names: Sequence[str]) -> None:
@@ -188,7 +191,7 @@ class _Guest:
         """Wait for the run, take part in it, and return the exit status."""
         stop = asyncio.Event()
         loop = asyncio.get_running_loop()
-        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        for number in ending_signals():
             loop.add_signal_handler(number, stop.set)
         stopping: asyncio.Future[Any] = asyncio.ensure_future(stop.wait())
 

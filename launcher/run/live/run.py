@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import signal
+import threading
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -38,7 +39,7 @@ from launcher.run.hosts.places import elsewhere
 from launcher.run.live.admission import check_network_table, on_network
 from launcher.run.live.all_peers import AllPeers
 from launcher.run.live.chaos import Chaos, LiveFault, check_live
-from launcher.run.live.chaos_control import KEYS, hearing_keys, listening, obey, order_of_key
+from launcher.run.live.chaos_control import KEYS, listening, obey, order_of_key
 from launcher.run.live.clean_server import CleanServer, Team
 from launcher.run.live.clock_process import ClockProcess
 from launcher.run.live.disk_room import RoomWatch, check_room
@@ -47,6 +48,7 @@ from launcher.run.live.fork_server import ForkServer
 from launcher.run.live.gathering import begin, dismiss, gather
 from launcher.run.live.guest_watch import GuestWatch
 from launcher.run.live.journal import OBSERVER, Journal
+from launcher.run.live.keyboard import Keyboard
 from launcher.run.live.lasting_objects import lasting_objects
 from launcher.run.live.observer import HEARD_KINDS, Status, TeamView
 from launcher.run.live.puppeteer import Puppeteer
@@ -57,15 +59,13 @@ from launcher.run.live.status import shown
 from launcher.run.live.supervisor import PeerProcesses, Supervisor
 from launcher.run.live.true_roles import TrueRoles
 from launcher.run.live.watching import watch_team
+from launcher.signals import ending_signals, on_ending
 from launcher.terminal import busy, tell, tell_event, tell_wrapped, warn
 from launcher.wording import counted
 from planning.environment.named_rooms import Room
 from protocol.buses.bus import Bus, Refused
 from protocol.buses.inbox import Inbox
 from protocol.buses.link_faults import LINKS, LinkTable
-
-STOPPING = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
-"""Each of these signals causes an orderly end of the run."""
 
 LOOK_S = 0.2
 """Time between two passes in which the launcher processes the messages that it has received."""
@@ -76,6 +76,8 @@ class RunOutcome:
     """The result of a run."""
 
     folder: RunFolder
+    lock: contextlib.AbstractContextManager[object]
+    """Keeps ``sightline review`` from concluding the run. Leave this context when the run is concluded."""
     interrupted: bool = False
     failure: str = ""
     """The reason why the run had to end early; empty if it did not."""
@@ -93,6 +95,9 @@ def run(
     real_time_factor: float | None = None,
 ) -> RunOutcome:
     """Run a scenario with real processes. It ends after its duration, on Ctrl-C, or when no person is left to follow.
+
+    The handlers of :func:`~launcher.signals.ending_signals` are replaced. They do nothing once the run has ended. The
+    run's folder stays locked until the caller leaves the outcome's ``lock``.
 
     Args:
         file: the scenario file.
@@ -163,7 +168,7 @@ def run(
         simulator = ClockProcess(domain, folder.path, Puppeteer(mission, casting.truth, folder.path))
     folder.write(file, mission, preparation.environment, casting.true_floor, casting.scenery, scenario_text)
 
-    outcome = RunOutcome(folder)
+    outcome = RunOutcome(folder, folder.lock() or contextlib.nullcontext())
     names = [entry.name for entry in mission.roster]
     bodies = BodyPlaces(folder.path / BODIES, mission.bodies, create=True)
     links = LinkTable(folder.path / LINKS, names, create=True)
@@ -187,7 +192,7 @@ def run(
     if meeting is not None:
         meeting.take_parcels(folder.path)
         begin(meeting, mission, folder.path.name, clock, links, bodies)
-    stop = asyncio.Event()
+    stop = threading.Event()
     radio = RadioProcess(casting.truth, mission, folder.path, forks) if is_modelled else None
     _launch(supervisor, stop)
     plural = "es" if len(here) != 1 else ""
@@ -270,27 +275,25 @@ def _faults(file: Path, preparation: Preparation, timetable: Path | None) -> tup
     return faults
 
 
-def _launch(supervisor: Supervisor, stop: asyncio.Event) -> None:
+def _launch(supervisor: Supervisor, stop: threading.Event) -> None:
     """Start the processes. A signal to stop is only noted, so that all started processes get an orderly stop.
 
     Signals are blocked during the start. Otherwise a fork would inherit the launcher's handlers, and would lose a
     signal that arrives before the fork has installed its own handlers.
     """
-    for number in STOPPING:
-        signal.signal(number, lambda *_: stop.set())
-    signal.pthread_sigmask(signal.SIG_BLOCK, STOPPING)
+    on_ending(lambda *_: stop.set())
+    signal.pthread_sigmask(signal.SIG_BLOCK, ending_signals())
     try:
         supervisor.launch()
     finally:
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, STOPPING)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, ending_signals())
 
 
 def _gather(
     mission: Mission, preparation: Preparation, folder: RunFolder, console: Console, forks: ForkServer
 ) -> Meeting:
     """Wait for the other hosts. If that fails, end the fork server, and remove the run's folder."""
-    for number in STOPPING:
-        signal.signal(number, signal.default_int_handler)  # raises KeyboardInterrupt
+    on_ending(signal.default_int_handler)  # raises KeyboardInterrupt
     try:
         return gather(mission, preparation.environment, console)
     except BaseException:
@@ -303,15 +306,12 @@ async def _accompany(
     team: RunningTeam,
     faults: Sequence[LiveFault],
     outcome: RunOutcome,
-    stop: asyncio.Event,
+    stop: threading.Event,
     console: Console,
     rooms: Sequence[Room],
 ) -> None:
     """Watch the team until its end or a signal, then stop it."""
     loop = asyncio.get_running_loop()
-    for number in STOPPING:
-        loop.add_signal_handler(number, stop.set)
-
     mission = team.mission
     view = team.view
     supervisor = team.supervisor
@@ -347,7 +347,7 @@ async def _accompany(
         bus = watch_team(mission, OBSERVER, inbox.put, HEARD_KINDS, identity)
         chaos.play(faults)
         async with contextlib.AsyncExitStack() as stack:
-            await _take_orders(stack, chaos, team, outcome.folder.path, console)
+            obey_keys = await _take_orders(stack, chaos, team, outcome.folder.path, console)
             show = stack.enter_context(shown(mission, console, rooms))
             while not stop.is_set():
                 now_s = mission_time()
@@ -362,6 +362,7 @@ async def _accompany(
                 if not is_deployed and (is_deployed := _do_all_obey(status, mission)):
                     tell_event(now_s, "Robots", "all follow the leader's orders", console)
 
+                obey_keys()
                 room.look()
                 _note_step(team)
                 if guests is not None:
@@ -371,46 +372,47 @@ async def _accompany(
                     team.journal.note(Mishap(kind="abort", who=(), text=outcome.failure))
                 if outcome.failure or (mission.duration_s is not None and now_s >= mission.duration_s):
                     break
-                with contextlib.suppress(TimeoutError):
-                    await asyncio.wait_for(stop.wait(), LOOK_S)
+                await asyncio.sleep(LOOK_S)
     finally:
         outcome.folder.mark_over()
         outcome.interrupted = stop.is_set()
         chaos.close()
-        try:
-            tell("Stopping ...", console)
-        finally:  # even if nobody reads our output any more
-            # Closing the bus takes a while; the processes stop meanwhile.
-            closing = loop.run_in_executor(None, bus.close) if bus is not None else None
-            dismissing = loop.run_in_executor(None, dismiss, team.meeting, outcome.folder.path)
-            await supervisor.stop()
-            if closing is not None:
-                await closing
-            if text := await dismissing:
-                warn(text, console)
+        tell("Stopping ...", console)
+
+        # Closing the bus takes a while; the processes stop meanwhile.
+        closing = loop.run_in_executor(None, bus.close) if bus is not None else None
+        dismissing = loop.run_in_executor(None, dismiss, team.meeting, outcome.folder.path)
+        await supervisor.stop()
+        if closing is not None:
+            await closing
+        if text := await dismissing:
+            warn(text, console)
 
 
 async def _take_orders(
     stack: contextlib.AsyncExitStack, chaos: Chaos, team: RunningTeam, folder: Path, console: Console
-) -> None:
-    """Obey ``sightline fault`` and keys until the stack is closed."""
+) -> Callable[[], None]:
+    """Obey ``sightline fault`` until the stack is closed. Return a function that obeys the keys pressed meanwhile."""
+    keyboard = stack.enter_context(Keyboard())
     robots = [entry.name for entry in team.mission.robots]
 
     def carry_out(order: FaultOrder) -> FaultReply:
         return obey(order, chaos, team.replacements, team.mission)
 
-    def press(key: str) -> None:
-        order = order_of_key(key, robots)
-        if order is not None and not (answer := carry_out(order)).done:
-            tell_wrapped(answer.text[:1].upper() + answer.text[1:], console)
+    def obey_keys() -> None:
+        for key in keyboard.read() if console.is_terminal else "":
+            order = order_of_key(key, robots)
+            if order is not None and not (answer := carry_out(order)).done:
+                tell_wrapped(answer.text[:1].upper() + answer.text[1:], console)
 
     try:
         await stack.enter_async_context(listening(folder, carry_out))
     except OSError as problem:
         warn(f"`sightline fault` will not reach this run: {problem.strerror}", console)
-    if console.is_terminal and stack.enter_context(hearing_keys(press)):
+    if console.is_terminal and keyboard.is_present:
         for line in KEYS:
             tell(line, console)
+    return obey_keys
 
 
 def _do_all_obey(status: Status, mission: Mission) -> bool:

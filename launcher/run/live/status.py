@@ -10,6 +10,7 @@ from typing import Final
 
 from rich.console import Console
 from rich.live import Live
+from rich.live_render import LiveRender
 from rich.panel import Panel
 from rich.table import Table
 from rich.text import Text
@@ -17,7 +18,7 @@ from rich.text import Text
 from agents.mission import Mission
 from launcher.run.live.observer import Status
 from launcher.run.live.status_facts import Fact, list_facts
-from launcher.terminal import EVENT_WIDTH, event_text_width, tell_event
+from launcher.terminal import EVENT_WIDTH, event_text_width, may_redraw, tell_event
 from launcher.wording import printable
 from planning.environment.named_rooms import Room
 
@@ -36,19 +37,44 @@ MOST_ROWS: Final = 4
 
 @contextlib.contextmanager
 def shown(mission: Mission, console: Console, rooms: Sequence[Room] = ()) -> Iterator[Callable[[Status, float], None]]:
-    """Yield a function that shows the status at a mission time."""
-    if console.is_terminal and not console.is_dumb_terminal:
-        with Live(console=console, auto_refresh=False, transient=True) as live:
-            yield lambda status, now_s: live.update(draw(status, mission, now_s, rooms), refresh=True)
-        return
+    """Yield a function that shows the status at a mission time. A run in the background of a terminal prints lines."""
     news = News()
+    panel = _LivePanel(console=console, auto_refresh=False, transient=True)
 
-    def say(status: Status, now_s: float) -> None:
+    def show(status: Status, now_s: float) -> None:
+        if may_redraw(console):
+            panel.show(draw(status, mission, now_s, rooms))
+            return
+
+        panel.abandon()
         news.forget((alarm.cause, alarm.who) for alarm in status.alarms if alarm.follows_from)
         for heading, text in news.among(list_facts(status, mission, now_s, rooms), now_s):
             tell_event(now_s, heading, text, console)
 
-    yield say
+    try:
+        yield show
+    finally:
+        if not may_redraw(console):
+            panel.abandon()
+        panel.stop()
+
+
+class _LivePanel(Live):
+    """The panel at the end of a terminal's lines."""
+
+    def show(self, panel: Panel) -> None:
+        """Draw a panel in place of the previous one."""
+        if not self.is_started:
+            self.start()
+            self.console.show_cursor()  # otherwise the shell would have no cursor after Ctrl-Z
+        self.update(panel, refresh=True)
+
+    def abandon(self) -> None:
+        """Stop without erasing, because the shell has printed below the panel."""
+        if self.is_started:
+            self._live_render = LiveRender("")
+            self.update("")
+            self.stop()
 
 
 @dataclass(slots=True)

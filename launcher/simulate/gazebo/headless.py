@@ -18,6 +18,7 @@ from agents.ros2.dds_settings import OWN_FILE
 from agents.ros2.middleware import NoRosDomain
 from agents.ros2.node import Ros2Node
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.signals import on_ending
 from launcher.simulate.gazebo.bridge import Bridge
 from launcher.simulate.gazebo.export import SCENARIO
 from launcher.simulate.gazebo.programs import PATIENCE_S, SERVER, Programs
@@ -42,7 +43,7 @@ def run_headless(folder: Path, domain: int, duration_s: float | None, announce: 
     topics = [entry["ros_topic_name"] for entry in entries]
     robots = [topic.split("/")[1] for topic in topics if topic.endswith("/cmd_vel")]
 
-    _on_signals(signal.default_int_handler)
+    on_ending(signal.default_int_handler)
     node = _join_free_domain(domain, topics)
 
     with Programs(folder) as programs:
@@ -54,16 +55,11 @@ def run_headless(folder: Path, domain: int, duration_s: float | None, announce: 
         command = [sys.executable, "-P", "-m", "launcher", "run", str(folder.absolute() / SCENARIO)]
         command += [] if duration_s is None else ["--duration", str(duration_s)]
         team = programs.start("team", *command, may_end=True, cwd=None, stderr=None)
-        _on_signals(lambda *_: team.send_signal(signal.SIGINT))
+        on_ending(lambda *_: team.send_signal(signal.SIGINT))
         touches = _accompany(team, programs, bridge)
 
     announce(f"{'Gazebo':10} its contact sensors felt {', '.join(touches) or 'no touch'}")
     return (team.returncode if team.returncode >= 0 else 1) or int(bool(touches))
-
-
-def _on_signals(handler: Callable[..., object]) -> None:
-    for number in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
-        signal.signal(number, handler)
 
 
 def _join_free_domain(domain: int, topics: Collection[str]) -> Ros2Node:

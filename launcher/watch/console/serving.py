@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-import signal
 import socket
 import ssl
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from launcher.signals import ending_signals
 from launcher.watch.console.door import Door
 from launcher.watch.console.server import PAGE, ConsoleServer, TakeMotion
 from launcher.watch.console.source import Source
@@ -63,6 +63,6 @@ def serve_until_told(
 def set_by_signals() -> asyncio.Event:
     """Return an event of the running loop that is set when a signal tells this process to end."""
     ended = asyncio.Event()
-    for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+    for number in ending_signals():
         asyncio.get_running_loop().add_signal_handler(number, ended.set)
     return ended

@@ -7,6 +7,7 @@ writes into it.
 from __future__ import annotations
 
 import os
+import shlex
 import socket
 import subprocess
 import sys
@@ -41,6 +42,8 @@ _MERGING_S = 600.0
 _LOOPBACK = "127.0.0.1"
 """The only address on which a viewer listens. Anybody who reaches the viewer's port can read the recording and control
 the viewer."""
+_NO_EXAMPLES = "--hide-welcome-screen"
+"""The viewer's welcome screen shows examples from rerun's server."""
 _VIEWER_HUNG_S = 300.0
 """Wall time after which a viewer counts as hung. Without a graphics card, a busy host needs a minute for a picture."""
 _VIEWER_NOTICES_S = 6.0
@@ -91,7 +94,7 @@ def merge(run_folder: Path, merged: Path | None = None) -> Path:
     except OSError as problem:
         raise RecordingFault(
             f"{run_folder}: rerun could not merge its recordings, which are kept: {problem}; "
-            f"fix that, then run `sightline review {run_folder}`"
+            f"fix that, then run `sightline review {shlex.quote(str(run_folder))}`"
         ) from problem
     return merged
 
@@ -119,7 +122,7 @@ def _rewrite(verb: str, files: Sequence[Path], written: Path) -> None:
         text=True,
         errors="replace",
         timeout=_MERGING_S,
-        env={**os.environ, "RUST_LOG": "error", "NO_COLOR": "1"},
+        env={**_rerun_environment(), "RUST_LOG": "error", "NO_COLOR": "1"},
     )
     if done.returncode != 0 or not written.is_file():
         raise OSError((done.stderr.strip().splitlines() or ["no reason given"])[-1])
@@ -152,11 +155,22 @@ def stream_records(rrd: Path) -> Iterator[tuple[float, str, AnyRecord]]:
                 yield time_ns * 1e-9, sys.intern(peer), _decoder.decode(text)
     except (RuntimeError, ValueError, KeyError) as problem:
         raise RecordingFault(
-            f"{rrd}: not a recording of a run by this version, or damaged ({problem}); remove it, and `sightline "
-            "review` reads the files of the processes, or use the version that versions.json beside it names"
+            f"{rrd}: not a recording of a run by this version, or damaged ({problem}); {_name_remedy(rrd)}"
         ) from problem
     if not numbers:
         raise RecordingFault(f"{rrd}: no record of any peer in it; is it the recording of something else?")
+
+
+def _name_remedy(unreadable: Path) -> str:
+    """Return what to do with a recording that cannot be read. Only a file that can be merged again may be removed."""
+    folder = RunFolder(unreadable.parent)
+    if folder.owns(unreadable) and any((folder.path / RECORDINGS).glob("*.rrd")):
+        return (
+            "remove it, and `sightline review` merges the files of the processes again, or use the version that "
+            "versions.json beside it names"
+        )
+    viewer = shlex.join(["rerun", str(unreadable)])
+    return f"keep it, and copy it again if it is a copy; `{viewer}` shows the part that is there"
 
 
 def _read_spans(rrd: Path) -> dict[int, list[bytes]]:
@@ -206,6 +220,8 @@ def read_breaks(rrd: Path) -> ToldBreaks | None:
 
 def _read_attached(rrd: Path, entity: str, kind: type[_Attached]) -> _Attached | None:
     try:
+        if is_cut_off(rrd):
+            raise ValueError("its end is missing")
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # rerun warns about files without a footer, but reads them
             reader = RrdReader(rrd)
@@ -215,8 +231,7 @@ def _read_attached(rrd: Path, entity: str, kind: type[_Attached]) -> _Attached |
                     return msgspec.json.decode(text, type=kind)
     except (RuntimeError, ValueError, KeyError) as problem:
         raise RecordingFault(
-            f"{rrd}: damaged, or not a recording by this version ({problem}); record it again with `sightline "
-            "simulate --record`"
+            f"{rrd}: damaged, or not a recording by this version ({problem}); {_name_remedy(rrd)}"
         ) from problem
     return None
 
@@ -233,20 +248,23 @@ def open_viewer(shown: Path | str, *more: Path) -> str:
         more: further files of the same recording. With several files, the viewer drops the layout.
     """
     files = [str(shown)]
+    quoted = shlex.quote(str(shown))
     if isinstance(shown, Path) and shown.is_dir():
         files = sorted(map(str, shown.glob("*.rrd")))
         shown = shown / "*.rrd"
+        quoted += "/*.rrd"
     what = "recording" if isinstance(shown, Path) else "run"
-    command = " ".join(map(str, ("rerun", shown, *more)))
+    command = " ".join(("rerun", quoted, *(shlex.quote(str(file)) for file in more)))
     if sys.platform.startswith("linux") and not (os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY")):
         return f"No display here; where there is one, `{command}` shows the {what}."
     try:
         subprocess.Popen(
-            [_rerun(), "--bind", _LOOPBACK, *files, *map(str, more)],
+            [_rerun(), _NO_EXAMPLES, "--bind", _LOOPBACK, *files, *map(str, more)],
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
             start_new_session=True,
+            env=_rerun_environment(),
         )
     except OSError as problem:
         return f"The viewer does not start ({problem}); `{command}` shows the {what} where it does."
@@ -278,12 +296,13 @@ class _HeadlessViewer:
                 _rerun(),
                 str(rrd),
                 "--headless",
-                "--hide-welcome-screen",
+                _NO_EXAMPLES,
                 *("--bind", _LOOPBACK, "--port", str(self.port), "--window-size", _PICTURE_SIZE),
             ],
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
+            env=_rerun_environment(),
         )
         self._deadline_s = time.monotonic() + _VIEWER_HUNG_S
 
@@ -322,6 +341,14 @@ class _HeadlessViewer:
             f"{self._rrd}: no picture, since this machine has no renderer; "
             "on Debian, apt-get install mesa-vulkan-drivers"
         )
+
+
+def _rerun_environment() -> dict[str, str]:
+    """Return the environment in which rerun's binary sends no usage data.
+
+    ``CI`` is the only switch for a single process (rerun's ``re_analytics``). The user's settings stay as they are.
+    """
+    return {**os.environ, "CI": "1"}
 
 
 def _rerun() -> str:

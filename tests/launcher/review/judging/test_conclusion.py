@@ -1,8 +1,10 @@
-"""A run is measured alike whatever became of its launcher and its folder, and a review leaves it as it is."""
+"""A run is measured alike whatever became of its launcher and its folder, and a review only adds what it lacks."""
 
 from __future__ import annotations
 
+import csv
 import json
+import shutil
 import tempfile
 from pathlib import Path
 from typing import Any
@@ -16,6 +18,7 @@ from agents.core.records import Connectivity
 from agents.mission import Mission
 from agents.reporting.recording.recorder import RerunRecorder
 from launcher.cli import app
+from launcher.commands.ending import conclude_with_report
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import conclude_run, file_to_view, review_run
 from launcher.review.judging.storage.recordings import merge, read_records
@@ -65,20 +68,53 @@ def review(folder: Path) -> dict[str, Any]:
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("merged", [False, True])
-def test_a_review_changes_nothing_and_knows_all(tmp_path: Path, silent: Mission, merged: bool) -> None:
+@pytest.mark.parametrize("has_ended", [False, True])
+def test_a_review_changes_nothing_and_knows_all(tmp_path: Path, silent: Mission, has_ended: bool) -> None:
     run = leave_run(tmp_path / "run", silent)
-    if merged:
-        conclude_run(run)
-    renamed = run.path.rename(tmp_path / "renamed")
-    before = contents(renamed)
-    first = review(renamed)
-    second = review(renamed)
+    with run.lock() as launchers_lock:
+        if has_ended:
+            conclude_with_report(run)
+            launchers_lock.close()
+        renamed = run.path.rename(tmp_path / "renamed")
+        before = contents(renamed)
+        first = review(renamed)
+        second = review(renamed)
     assert contents(renamed) == before
     assert first == second
     assert Path(first["recording"]).exists()
     assert first["distance_m"]["robot_1"] > 1.0
     assert first["whole_run"] == msgspec.to_builtins(conclude_run(RunFolder(renamed)).metrics.whole_run)
+
+
+@pytest.mark.long
+def test_a_review_completes_a_run_that_was_cut_off(tmp_path: Path, silent: Mission) -> None:
+    run = leave_run(tmp_path / "run", silent)
+    figures = review(run.path)
+    assert figures["recording"] == str(run.recording)
+    assert json.loads(run.metrics_file.read_text())["whole_run"] == figures["whole_run"]
+
+    run.report.unlink()
+    before = contents(run.path)
+    review(run.path)
+    after = contents(run.path)
+    assert after.pop("report.html") and after == before
+
+
+@pytest.mark.long
+def test_a_run_that_has_lost_records_says_so_everywhere_and_fails(tmp_path: Path, silent: Mission) -> None:
+    run = leave_run(tmp_path / "run", silent)
+    (run.path / "recordings" / "robot_1.0.4000-7000.lost").touch()
+    told = CliRunner().invoke(app, ["review", str(run.path), "--csv", str(tmp_path)])
+    assert told.exit_code == 1
+    assert "UNRECORDED nothing is known from 4.0 to 7.0 s" in told.stdout
+    assert "nothing is known from 4.0 to 7.0" in run.report.read_text()
+    with (tmp_path / "contact.csv").open() as table:
+        unknown_s = [float(row["time_s"]) for row in csv.DictReader(table) if not row["true_contact"]]
+    assert (unknown_s[0], unknown_s[-1]) == (4.05, 7.45)
+
+    shutil.rmtree(run.path / "recordings")
+    figures = json.loads(CliRunner().invoke(app, ["review", str(run.path), "--json"]).stdout)
+    assert figures["unrecorded"] == [{"from_s": 4.0, "until_s": 7.0, "peers": ["robot_1"]}]
 
 
 def test_verdicts_of_the_referee_join_the_recording_of_the_peers(tmp_path: Path, silent: Mission) -> None:

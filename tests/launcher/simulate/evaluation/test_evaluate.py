@@ -48,6 +48,17 @@ def test_a_run_goes_on_where_it_was(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     assert not asked
     assert isinstance(evaluate(tmp_path, "room1", "--seeds", "2").exception, ValueError)
     assert asked == [2]
+    assert "1 of 1 mission done" in done.stderr, "a pipe gets the progress too"
+
+    def interrupt(*_: object) -> Outcome:
+        raise KeyboardInterrupt
+
+    with monkeypatch.context() as patch:
+        patch.setattr(Cell, "run", interrupt)
+        patch.setattr("sys.argv", ["sightline", "evaluate", "my floor.toml"])
+        interrupted = evaluate(tmp_path, "room1", "--seeds", "2")
+    assert interrupted.exit_code == 130
+    assert "missions.jsonl holds 1 of 2 missions\nTo go on: sightline evaluate 'my floor.toml'\n" in interrupted.stderr
 
 
 @pytest.mark.parametrize(

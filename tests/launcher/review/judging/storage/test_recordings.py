@@ -21,10 +21,12 @@ import pytest
 from PIL import Image
 from rerun import Viewer
 from rerun.chunk import RrdReader
+from typer.testing import CliRunner
 
 from agents.core.records import AnyRecord, Connectivity, Decision, Ordered, Track
 from agents.reporting.recording import recorder_file
 from agents.reporting.recording.recorder import RerunRecorder
+from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review.judging.conclusion import conclude_run, review_run
 from launcher.review.judging.report import MissionTrace
@@ -309,6 +311,17 @@ def test_a_half_copied_recording_does_not_pass_for_a_shorter_run(
         read_records(rrd)
 
 
+def test_nobody_is_told_to_remove_the_only_copy_of_a_recording(run_folder: Path, tmp_path: Path) -> None:
+    first = next(slice_recording(run_folder / "run.rrd", (run_folder / "run.rrd").stat().st_size // 4))
+    (copy := tmp_path / "copy.rrd").write_bytes(first[:-1])
+    refused = CliRunner().invoke(app, ["review", str(copy), "--csv", str(tmp_path / "tables")])
+    assert (refused.exit_code, "remove it" in refused.stderr) == (2, False)
+    assert "its end is missing); keep it" in refused.stderr
+
+    shown = CliRunner().invoke(app, ["review", str(copy)], env={"DISPLAY": None, "WAYLAND_DISPLAY": None})
+    assert "is missing, so the viewer shows only a part" in " ".join(shown.stderr.split())
+
+
 def test_a_recording_of_something_else(tmp_path: Path) -> None:
     recorder = RerunRecorder(tmp_path / "run.rrd", team="others", recording_id="other", peer="base")
     recorder.log_map(synthetic.environment())
@@ -324,6 +337,17 @@ def test_without_a_display_a_sentence_says_how_to_look(monkeypatch: pytest.Monke
     assert "rerun runs/x/run.rrd" in open_viewer(Path("runs/x/run.rrd"))
 
 
+def test_the_command_for_the_viewer_can_be_pasted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delenv("DISPLAY", raising=False)
+    monkeypatch.delenv("WAYLAND_DISPLAY", raising=False)
+    (folder := tmp_path / "Ann's $runs").mkdir()
+    (file := folder / "a b.rrd").touch()
+    for shown in (file, folder):
+        command = open_viewer(shown).split("`")[1]
+        shell = subprocess.run(["sh", "-c", f"printf '%s\\n' {command}"], capture_output=True, text=True, check=True)
+        assert shell.stdout.splitlines() == ["rerun", str(file)]
+
+
 def test_with_a_display_the_viewer_starts_on_its_own(monkeypatch: pytest.MonkeyPatch) -> None:
     started: list[list[str]] = []
 
@@ -331,13 +355,14 @@ def test_with_a_display_the_viewer_starts_on_its_own(monkeypatch: pytest.MonkeyP
         def __init__(self, command: list[str], **options: object) -> None:
             started.append(command)
             assert options["start_new_session"], "closing the terminal must not close the viewer"
+            assert options["env"]["CI"] == "1", "the viewer would send usage data"
 
     monkeypatch.setenv("DISPLAY", ":7")
     monkeypatch.setattr(subprocess, "Popen", Process)
     assert "opens" in open_viewer(Path("runs/x/run.rrd"))
     ((program, *arguments),) = started
     assert os.access(program, os.X_OK)
-    assert arguments == ["--bind", "127.0.0.1", "runs/x/run.rrd"], "no other machine may reach the viewer"
+    assert arguments[-3:] == ["--bind", "127.0.0.1", "runs/x/run.rrd"], "no other machine may reach the viewer"
 
 
 def test_a_picture_needs_a_renderer(run_folder: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
