@@ -26,6 +26,7 @@ DoubtKind: TypeAlias = Literal[
     "lift",
     "drop",
     "apart",
+    "gap",
 ]
 
 OPEN_STAIRS: Final = "these stairs have no door, and were taken to be open towards the corridor"
@@ -49,6 +50,7 @@ _SENTENCES: Final[dict[DoubtKind, str]] = {
     "lift": "a lift was left out, as {detail}",
     "drop": "{:.0f} m² of {detail} have no floor at the height of this storey, and were left out",
     "apart": "{:.0f} m² of floor are not connected to the rest, and were left out",
+    "gap": "the outer wall has a gap of {:.2f} m, which was taken for wall",
 }
 
 MOST_NAMED: Final = 8
@@ -65,7 +67,8 @@ class PlanDoubt:
         kind: what the map reader found in the area.
         shape: the area that becomes wall or floor, depending on the answer; metres, map frame. For a room without a
             door, this is the area where a door is most likely.
-        size: the size of the doubtful object: metres for the kinds ``line`` and ``obstacle``, else square metres.
+        size: the size of the doubtful object: metres for the kinds ``line``, ``obstacle`` and ``gap``, else square
+            metres.
         detail: a name or a reason, which some kinds of doubt insert into their sentence.
     """
 

@@ -31,7 +31,7 @@ class Choices:
         accepts_part: whether the user takes the largest part of the floor, however small it is.
 
     Raises:
-        UnreadableMap: ``part`` has an unknown value.
+        UnreadableMap: ``part`` has an unknown value, or ``unit`` is given for a file that takes none.
     """
 
     def __init__(self, path: Path, text: str | None, *keys: str) -> None:
@@ -43,6 +43,11 @@ class Choices:
             key, is_pair, value = entry.partition("=")
             if is_pair and key.strip().lower() in (*keys, "part"):
                 self._values[key.strip().lower()] = value.strip()
+            elif is_pair and key.strip().lower() == "unit":
+                raise UnreadableMap(
+                    f"{path}: only DXF plans take unit=: leave it out, and save polygons in metres or with their "
+                    "reference system"
+                )
             else:
                 names.append(entry)
         self.name = ",".join(names) or None

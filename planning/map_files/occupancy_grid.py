@@ -34,13 +34,22 @@ import shapely
 from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats
+from planning.environment.plan_doubts import PlanDoubt
 from planning.environment.space_parts import find_part
 from planning.map_files.choices import LEAST_SHARE, Choices
 from planning.map_files.grey_walls import describe_grey_walls
 from planning.map_files.grid_corners import count_cell_corners, count_sure_corners
 from planning.map_files.grid_file import GRID_SOURCE, BadGrid, GridFile
 from planning.map_files.grid_image import GridCells, count_values, read_cells
-from planning.map_files.outer_ground import find_building, is_ground
+from planning.map_files.outer_ground import (
+    LEAST_BUILDING_M2,
+    WIDEST_GAP_M,
+    find_building,
+    find_gaps,
+    find_outside,
+    is_ground,
+)
+from planning.map_files.outer_walls import DOOR_M
 
 if TYPE_CHECKING:
     from planning.environment import Environment
@@ -143,7 +152,11 @@ def outline_grid(
             "choose a point on open floor, or give a smaller tolerance"
         )
 
-    if choices is not None and containing is None and not choices.accepts_part:
+    doubts: list[PlanDoubt] = []
+    may_choose = choices is not None and not choices.accepts_part
+    if may_choose and is_ground(floor.cells):
+        floor, free, doubts = _close_gaps(grid, floor, free, tolerance, cell)
+    if choices is not None and may_choose and containing is None:
         if is_ground(floor.cells):
             floor, free = _choose_side(grid, choices, floor, free, tolerance)
             _check_corners(grid, cells.free, tolerance, _position_in(grid, floor))
@@ -168,14 +181,15 @@ def outline_grid(
     corners = grid.to_map(np.array([(0, 0), (width, 0), (width, height), (0, height)]))
     west, south = corners.min(axis=0).tolist()
     east, north = corners.max(axis=0).tolist()
-    return Environment(
+    environment = Environment(
         rings[0],
         rings[1:],
         name=path.stem,
         source=f"{GRID_SOURCE} {path.name}, outline within {tolerance_m:.3g} m of its walls",
         assumptions=grid.assumptions,
         unwalled=_bound_unwalled(grid, cells, floor, rings, tolerance),
-    ).with_plan(OriginalPlan(path.absolute(), (west, south, east, north)))
+    )
+    return environment.with_doubts(doubts).with_plan(OriginalPlan(path.absolute(), (west, south, east, north)))
 
 
 def _in_cells(grid: GridFile, length_m: float) -> float:
@@ -193,6 +207,35 @@ def _position_in(grid: GridFile, part: _Part) -> Floats:
     return position
 
 
+def _close_gaps(
+    grid: GridFile, ground: _Part, free: Bools, tolerance: float, cell: tuple[int, int] | None
+) -> tuple[_Part, Bools, list[PlanDoubt]]:
+    """Cut off the ground where it leaks into a building through gaps, unless ``cell`` lies outside that building.
+
+    Returns:
+        The floor, the free cells (h, w) of which it is a part, and a doubt for each gap. Without a gap, the floor is
+        still the ground.
+    """
+    outside = find_outside(ground.cells, WIDEST_GAP_M / grid.resolution_m)
+    building = find_building(outside, free, grid.resolution_m)
+    if building is None or (cell is not None and not building[cell]):
+        return ground, free, []
+    inside = _spacious_part(building, tolerance, cell)
+    if inside is None or _area_m2(grid, inside.cells & ground.cells) < LEAST_BUILDING_M2:
+        return ground, free, []
+
+    doubts = []
+    for cells in find_gaps(inside.cells, outside):
+        middles = shapely.multipoints(grid.to_map(cells + 0.5))
+        width_m = 2 * shapely.minimum_bounding_radius(middles) + grid.resolution_m
+        doubts.append(PlanDoubt("gap", middles.convex_hull.buffer(2 * grid.resolution_m, quad_segs=2), width_m))
+    grid.assumptions.append(
+        f"left out: {_area_m2(grid, outside):,.0f} m² around the building, to which only gaps in its walls lead; "
+        "keep it with part=largest behind #"
+    )
+    return inside, building, doubts
+
+
 def _choose_side(grid: GridFile, choices: Choices, ground: _Part, free: Bools, tolerance: float) -> tuple[_Part, Bools]:
     """Choose between the ground and the space that it surrounds, and add the choice to the grid's assumptions.
 
@@ -205,6 +248,8 @@ def _choose_side(grid: GridFile, choices: Choices, ground: _Part, free: Bools, t
     building = find_building(ground.cells, free, grid.resolution_m)
     inside = _spacious_part(free & ~ground.cells if building is None else building, tolerance, None)
     if inside is None:
+        if _has_open_building(grid, ground, free):
+            grid.assumptions.append("the floor includes the ground around the walls; to leave it out, shut the doors")
         return ground, free
 
     x, y = _position_in(grid, inside)
@@ -223,6 +268,12 @@ def _choose_side(grid: GridFile, choices: Choices, ground: _Part, free: Bools, t
         f"{grid.path}: the largest free area lies outside the walls, and the rooms within them are shut: open the "
         f"doors in the image, or choose a room and {to_inside}, or {to_outside}"
     )
+
+
+def _has_open_building(grid: GridFile, ground: _Part, free: Bools) -> bool:
+    """Whether the ground leads into a building through doors."""
+    building = find_building(find_outside(ground.cells, DOOR_M / grid.resolution_m), free, grid.resolution_m)
+    return building is not None and _area_m2(grid, building & ground.cells) >= LEAST_SHARE * _area_m2(grid, building)
 
 
 def _check_corners(grid: GridFile, free: Bools, tolerance: float, containing: ArrayLike | None) -> None:

@@ -14,11 +14,12 @@ _SAVE_IN_ROS_2: Final = _SAVE_MAP.format("ros2 run nav2_map_server map_saver_cli
 _BAG_2: Final = f"a ROS 2 bag: {_SAVE_IN_ROS_2}"
 _MCAP: Final = f"a recording in MCAP, such as a ROS 2 bag: {_SAVE_IN_ROS_2}"
 _IFC: Final = "a building model in IFC: unpack it or export it as a plain file that ends in .ifc"
+_DWG: Final = "a drawing in DWG: save it as DXF in the CAD program"
 _PACKED_OSM: Final = "OpenStreetMap in a binary format: convert it, as with `osmium cat FILE -o building.osm`"
 
 BY_SUFFIX: Final = {
     ".bag": _BAG, ".db3": _BAG_2, ".mcap": _MCAP, ".ifcxml": _IFC, ".ifczip": _IFC, ".pbf": _PACKED_OSM,
-    ".o5m": _PACKED_OSM,
+    ".o5m": _PACKED_OSM, ".dwg": _DWG,
 }  # fmt: skip
 """The kinds of files that are recognised by their names alone, because such files are often too large to be read or
 sent."""
@@ -34,7 +35,7 @@ _BY_BEGINNING: Final = (
         rb".{0,400}<(\w+:)?(CityModel|IndoorFeatures|kml)\b",
         "CityGML, IndoorGML or KML: save its rooms as GeoJSON in a GIS",
     ),
-    (rb"AC10\d\d|AC1\.", "a drawing in DWG: save it as DXF in the CAD program"),
+    (rb"AC10\d\d|AC1\.", _DWG),
     (
         rb"\x89PNG|P[1-6]\s|\xff\xd8\xff|GIF8|BM....\0\0\0\0|II\*\0|MM\0\*",
         "an image: name the .yaml file of its grid, or let the name of a plan end in .png or .jpg",

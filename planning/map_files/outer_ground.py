@@ -6,16 +6,20 @@ or an open area whose obstacles are drawn as outlines.
 
 from __future__ import annotations
 
+import math
 from typing import Final
 
 import numpy as np
 import scipy
 
-from planning.arrays import Bools
+from planning.arrays import Bools, Ints
 from planning.map_files.grid_image import count_values
 
 LEAST_BUILDING_M2: Final = 10.0
 """Least free area within a building. A smaller outline may be a table or a car."""
+
+WIDEST_GAP_M: Final = 0.6
+"""An opening in the outer walls of up to this width is a flaw of the map, because no door is that narrow."""
 
 _BORDER_SHARE: Final = 0.8
 """The ground covers more than this share of the image's border."""
@@ -25,6 +29,23 @@ def is_ground(component: Bools) -> bool:
     """Whether a component of free cells (h, w) is the ground."""
     border = np.concatenate([component[0], component[-1], component[:, 0], component[:, -1]])
     return bool(border.mean() > _BORDER_SHARE)
+
+
+def find_outside(ground: Bools, gap_cells: float) -> Bools:
+    """Return the cells (h, w) of the ground that a disc of the diameter ``gap_cells`` reaches from beyond the image."""
+    radius = gap_cells / 2 + 0.5  # distances are measured to the centres of the wall cells
+    margin = math.ceil(radius) + 2
+    padded = np.pad(ground, margin, constant_values=True)
+    centres, _ = scipy.ndimage.label(scipy.ndimage.distance_transform_edt(padded) > radius)
+    swept = scipy.ndimage.distance_transform_edt(centres != centres[0, 0]) <= radius + 1
+    outside: Bools = ground & swept[margin:-margin, margin:-margin]
+    return outside
+
+
+def find_gaps(inside: Bools, outside: Bools) -> list[Ints]:
+    """Return the cells (n, 2), as column and row, at which the inside of a building meets the outside, gap by gap."""
+    gaps, _ = scipy.ndimage.label(inside & scipy.ndimage.binary_dilation(outside), structure=np.ones((3, 3)))
+    return [np.column_stack(cells[::-1]) for cells in scipy.ndimage.value_indices(gaps, ignore_value=0).values()]
 
 
 def find_building(ground: Bools, free: Bools, cell_m: float) -> Bools | None:

@@ -4,7 +4,7 @@ Openings are lines, points or small polygons. They are in the same file as the r
 ``opening.geojson``. If there are no openings, the reader looks at where the polygons touch. If most contacts are no
 longer than a door is wide, the gaps between the polygons are the walls, and every contact is open. If rooms share whole
 sides, these sides are walls. Polygons that lie within another polygon, such as the shops within the outline of a mall,
-are obstacles on the floor of the outer polygon.
+are obstacles on the floor of the outer polygon. Polygons that overlap in part are one space.
 """
 
 from __future__ import annotations
@@ -16,6 +16,7 @@ from functools import reduce
 from typing import Final, TypeAlias
 
 import numpy as np
+import scipy
 import shapely
 from numpy.typing import NDArray
 from shapely.geometry.base import BaseGeometry
@@ -55,6 +56,8 @@ _OPEN_SIDES: Final = 0.25
 walls. Such long contacts come from halls that are drawn in two parts."""
 _CONTAINED_SHARE: Final = 0.9
 """Least share of a polygon that a larger one must cover to contain it."""
+_LEAST_OVERLAP_M: Final = 0.3
+"""A narrower overlap of two polygons may be their common wall, drawn as a part of both."""
 _LEAST_LEFT: Final = 0.03
 """If the polygons within an outline leave less than this share of the outline free, they are taken to be its rooms."""
 
@@ -201,6 +204,8 @@ def make_floor(
     walls = thicken(drawing.walls, WALL_THICKNESS_M / 2)
     if not is_floor.any():
         raise InvalidEnvironment(_COVERED)
+    if not is_tagged and not openings:
+        is_reshaped |= _merge_overlapping(shapes, is_floor, said)
 
     space: shapely.Geometry | None
     apart: tuple[shapely.Polygon, ...] = ()
@@ -318,6 +323,27 @@ def _sort_inner(
         noun = "polygons" if count > 1 else "polygon"
         said.append(f"taken for {kind}: {count} {noun} within another one; otherwise write {others}")
     return is_cut
+
+
+def _merge_overlapping(shapes: Shapes, is_floor: Bools, said: list[str]) -> bool:
+    """Make one polygon of those that overlap in part. Changes the arrays, and returns whether any were merged."""
+    first, second = shapely.STRtree(shapes).query(shapes, predicate="overlaps")
+    are_floor = is_floor[first] & is_floor[second] & (first < second)
+    first = first[are_floor]
+    second = second[are_floor]
+    overlaps = shapely.intersection(shapes[first], shapes[second])
+    is_wide = ~shapely.is_empty(shapely.buffer(overlaps, -_LEAST_OVERLAP_M / 2))
+    if not is_wide.any():
+        return False
+
+    groups = scipy.cluster.hierarchy.DisjointSet(np.concatenate([first[is_wide], second[is_wide]]).tolist())
+    for pair in zip(first[is_wide].tolist(), second[is_wide].tolist(), strict=True):
+        groups.merge(*pair)
+    for kept, *others in map(sorted, groups.subsets()):
+        shapes[kept] = shapely.union_all(shapes[[kept, *others]])
+        is_floor[others] = False
+    said.append(f"{len(groups)} polygons overlap, and were joined there")
+    return True
 
 
 def _are_pillars(shapes: Shapes) -> Bools:

@@ -2,6 +2,9 @@
 
 A file may hold several geometries, with or without commas or semicolons between them. Each may start with ``SRID=…;``,
 as PostGIS writes it. shapely parses one geometry without ``SRID``, so the text is split first.
+
+The text may also be the table that QGIS copies for features: a header that begins with ``wkt_geom``, and a row for each
+feature, with tabs between geometry and attributes.
 """
 
 from __future__ import annotations
@@ -19,6 +22,8 @@ RingPoints = list[list[float]]
 _BEGINNING: Final = re.compile(
     r"\s*(SRID\s*=|((MULTI)?(POINT|LINESTRING|POLYGON)|LINEARRING|GEOMETRYCOLLECTION)Z?M?\b)", re.IGNORECASE
 )
+_QGIS_HEADER: Final = re.compile(r"\s*wkt_geom\b.*", re.IGNORECASE)
+_QGIS_EXTRAS: Final = re.compile(r"\t.*|^NULL\b", re.MULTILINE)
 _BEFORE_GEOMETRY: Final = re.compile(r"[\s,;]*(?:SRID\s*=\s*(-?\d{1,9})\s*;\s*)?", re.IGNORECASE)
 _BRACKET_OR_EMPTY: Final = re.compile(r"[()]|\bEMPTY\b", re.IGNORECASE)
 
@@ -44,8 +49,8 @@ class Geometries:
 
 
 def is_well_known_text(text: str) -> bool:
-    """Whether a text starts as WKT does: with the name of a geometry, or of a coordinate system."""
-    return _BEGINNING.match(text) is not None
+    """Whether a text starts as WKT does: with the name of a geometry, of a coordinate system, or of QGIS' column."""
+    return bool(_BEGINNING.match(text) or _QGIS_HEADER.match(text))
 
 
 def parse(text: str) -> Geometries:
@@ -55,6 +60,9 @@ def parse(text: str) -> Geometries:
         BadText: the text is not WKT, or has curves.
         RecursionError: collections are nested too deeply.
     """
+    if header := _QGIS_HEADER.match(text):
+        text = _QGIS_EXTRAS.sub("", text[header.end() :])
+
     found = Geometries([], [])
     start = 0
     while (before := _BEFORE_GEOMETRY.match(text, start)) and (before.end() < len(text) or before[1]):

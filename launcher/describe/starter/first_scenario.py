@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     from protocol.messages import Point
 
 
-_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".dwg", ".shp", ".gpkg", ".kml", *BY_SUFFIX)
+_MISTAKEN_SUFFIXES: Final = (".pgm", ".ppm", ".pbm", ".pnm", ".shp", ".gpkg", ".kml", *BY_SUFFIX)
 """Suffixes of map formats that are not supported. Such a file goes to the map reader, which tells the user what to
 do."""
 

@@ -52,8 +52,10 @@ def choose_levels(choices: Choices, names: Sequence[str]) -> list[str]:
 
 def ask_for_level(choices: Choices, fault: str, names: Sequence[str]) -> LevelNeeded:
     """The refusal that lists the levels of a file."""
-    known = ", ".join(names) or "none, so leave out what is behind #"
-    example = f"{choices.path.name}#{names[0] if names else ''}"
+    if not names:
+        return LevelNeeded(f"{choices.path}: {fault}, and no others: leave out what is behind #")
+    known = ", ".join(names)
+    example = f"{choices.path.name}#{names[0]}"
     building = f", or take the building with #{ALL}" if len(names) > 1 else ""
     return LevelNeeded(f"{choices.path}: {fault}: name one of {known}, as in {example}{building}", names)
 

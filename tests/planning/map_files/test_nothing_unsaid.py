@@ -260,3 +260,25 @@ def test_a_yaw_is_said(tmp_path: Path) -> None:
     environment = Environment.load(grid(tmp_path, np.pad(np.ones((20, 40), dtype=bool), 2), yaw=np.pi / 2))
     assert environment.bounds == pytest.approx((-1.1, 0.1, -0.1, 2.1))
     assert said(environment).startswith("turned by the yaw of 'origin', 90°; Nav2 ignores the yaw")
+
+
+@pytest.mark.parametrize(("west_m", "area_m2"), [(211, 120), (211.9, 96)], ids=["by 1 m", "by a wall"])
+def test_polygons_that_overlap_are_one_floor(tmp_path: Path, west_m: float, area_m2: float) -> None:
+    boxes = shapely.box(200, 0, 212, 8), shapely.box(west_m, 2, 220, 5), shapely.box(230, 0, 232, 2)
+    (tmp_path / "wing.wkt").write_text("\n".join(box.wkt for box in boxes))
+    floor = Environment.load(tmp_path / "wing.wkt")
+    assert floor.area == pytest.approx(area_m2) and "1 of " in said(floor)
+
+
+def test_features_that_are_copied_in_qgis_are_read(tmp_path: Path) -> None:
+    rows = "wkt_geom\tfid\tname", "MultiPolygon (((200 0, 212 0, 212 8, 200 8, 200 0)))\t1\tHall (old)", "NULL\t2\t"
+    (tmp_path / "copied.txt").write_text("\n".join(rows))
+    assert Environment.load(tmp_path / "copied.txt").area == 96
+
+
+@pytest.mark.parametrize("name", ["hall.wkt", "hall.geojson"])
+def test_a_unit_is_refused_by_formats_that_would_ignore_it(tmp_path: Path, name: str) -> None:
+    hall = shapely.box(0, 0, 900, 400)
+    (tmp_path / name).write_text(hall.wkt if name.endswith("wkt") else shapely.to_geojson(hall))
+    with pytest.raises(UnreadableMap, match="only DXF plans take unit="):
+        Environment.load(f"{tmp_path / name}#unit=cm")

@@ -61,3 +61,29 @@ def test_a_doubtful_floor_is_refused_with_remedies_that_work(tmp_path, side, pit
         Environment.load(file)
     assert follow_remedy(file, str(no.value)).area == pytest.approx(30.0)
     assert Environment.load(f"{file}#part=largest").holes
+
+
+def draw_openings(folder, *widths):
+    """A house of 8 m by 5 m on white ground. Its upper wall has openings at x = 0 and 2, with widths in cells."""
+    pixels = np.full((130, 130), 254, dtype=np.uint8)
+    pixels[18:72, 18:102] = 0
+    pixels[20:70, 20:100] = 254
+    for number, width in enumerate(widths):
+        pixels[18:20, 30 + 20 * number : 30 + 20 * number + width] = 254
+    return write_grid(folder, pixels, resolution=0.1, origin=[-3.0, 7.0, 0.0])
+
+
+def test_gaps_in_the_outer_wall_are_closed_and_doubted(tmp_path):
+    file = draw_openings(tmp_path, 5, 5)
+    for floor in (Environment.load(file), Environment.load(file, containing=(3.0, 15.0))):
+        assert floor.area == pytest.approx(40.0, abs=0.3)
+        assert [(*doubt.position, doubt.size) for doubt in floor.doubts] == [
+            pytest.approx((x, 18.1, 0.5), abs=0.15) for x in (0.25, 2.25)
+        ]
+    assert Environment.load(f"{file}#part=largest").area > 160
+    assert Environment.load(file, containing=(9.0, 8.0)).area > 160
+
+
+def test_a_door_leads_to_the_ground_and_that_is_said(tmp_path):
+    floor = Environment.load(draw_openings(tmp_path, 9))
+    assert floor.area > 160 and "includes the ground around the walls" in floor.assumptions[0]
