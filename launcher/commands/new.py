@@ -11,7 +11,7 @@ import typer
 from launcher.commands.options import ProfileOption, RadioOption, Resolution, at_resolution
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenario
 from launcher.describe.starter.kinds import GENERIC, KINDS
 from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import RADIOS, RadioName
@@ -155,6 +155,8 @@ def _check_scenario(named: str, *, skips_browser: bool) -> None:
     """
     from launcher.describe.starter.storey_files import has_storeys
 
+    if Path(named).is_file():
+        read_scenario(Path(named))
     if not has_storeys(Path(named)):
         raise ScenarioFault(f"{named} is a scenario, not a floor plan; to edit its floor, name the file of its map")
     if skips_browser:

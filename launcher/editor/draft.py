@@ -42,8 +42,21 @@ class RoomName(Struct, frozen=True):
     name: str
 
 
+class ScenarioCopy(Struct, frozen=True):
+    """The content of a scenario, and the file from which it was read."""
+
+    file: str
+    content: bytes
+    unasked: tuple[str, ...] = ()
+    """The lines of that file that have had to go while no page could ask. The next save asks about them."""
+
+
 class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
-    """A plan and the user's choices. Sightline suggests a value for each choice that is None."""
+    """A plan, its corrections, and its team.
+
+    The team is either the user's ``scenario``, or the choices from ``base`` to ``north_deg``, from which a new scenario
+    is written. Sightline suggests a value for each choice that is None.
+    """
 
     file: str
     """The plan's file."""
@@ -60,13 +73,16 @@ class PlanDraft(Struct, frozen=True, kw_only=True, tag=True):
     strokes: tuple[FloorCorrection, ...] = ()
     names: tuple[RoomName, ...] = ()
     """The names that the user has given to rooms. A later name replaces an earlier name, and a name from the file."""
+    scenario: ScenarioCopy | None = None
+    """The scenario that the user has opened, or has changed by hand since the editor wrote it."""
     base: Point | None = None
+    """The base station's position. With a ``scenario``, it repeats that scenario's value, and selects the floor."""
     start: Point | None = None
     """The person's start."""
     robot: str | None = None
     """The name of the robots' kind."""
     count: int | None = None
-    """The number of robots. It is 0 only if an opened scenario has none."""
+    """The number of robots."""
     heeds: bool = False
     """Whether the person waits when told to. With slow robots, the person always does."""
     radio: RadioName | None = None

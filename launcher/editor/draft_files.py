@@ -1,4 +1,4 @@
-"""Makes the contents of the files that hold a draft."""
+"""Makes the map of a single floor, and its first scenario."""
 
 from __future__ import annotations
 
@@ -11,16 +11,14 @@ from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.editing import floor_of, survey_of
 from launcher.editor.reading import read_draft
-from launcher.editor.rooms import name_rooms
+from launcher.editor.rooms import number_rooms
 from launcher.editor.team_choice import complete_team, kind_of
-from planning.environment import Environment
 from planning.environment.original_plan import OriginalPlan
-from planning.map_files.names.numbering import with_numbered_rooms
 from planning.map_files.text_file import is_plan
 
 
-def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
-    """Return the contents of the scenario, the map and the map's original plan, by file name.
+def make_map(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
+    """Return the contents of the map and of its original plan, by file name.
 
     Args:
         draft: the draft to save.
@@ -28,30 +26,23 @@ def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
         picture: the file of the plan as the page shows it, if the draft has one.
 
     Raises:
-        EditRefused: the draft has no floor, or its team has no room.
+        EditRefused: the draft has no floor.
     """
     floor = floor_of(draft)
     reading = read_draft(draft)
     plan = reading.floor.plan if reading.floor else None
     if reading.bounds is not None and is_plan(Path(draft.file)):
         plan = OriginalPlan(picture, reading.bounds)  # the original may take long to open again
-    files = {f"{name}.toml": _scenario_text(draft, floor, f"{name}.json")}
-    named = to_save(floor, name).with_rooms(name_rooms(survey_of(draft), draft.names).kept).with_plan(plan)
-    if needs_numbers(draft):
-        named = with_numbered_rooms(named)
+    named = to_save(floor, name).with_rooms(number_rooms(draft, survey_of(draft)).rooms).with_plan(plan)
     with tempfile.TemporaryDirectory() as folder:
         named.save(Path(folder) / f"{name}.json")
-        return files | {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
+        return {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
 
 
-def needs_numbers(draft: PlanDraft) -> bool:
-    """Whether unnamed rooms get numbers. They do if the draft is a picture without readable room names."""
-    read = read_draft(draft).floor
-    return is_plan(Path(draft.file)) and not (read and read.rooms)
-
-
-def _scenario_text(draft: PlanDraft, floor: Environment, map_name: str) -> bytes:
-    team = complete_team(draft, floor)
+def make_scenario(draft: PlanDraft, name: str) -> bytes:
+    """A new scenario for a draft's choices and the map ``name``. Raises EditRefused if the team has no room."""
+    map_name = f"{name}.json"
+    team = complete_team(draft, floor_of(draft))
     if team.fault or team.base is None or team.start is None:
         raise EditRefused(team.fault)
 

@@ -24,6 +24,8 @@ _SUFFIX: Final = ".draft"
 
 _FILE: Final = "draft.json"
 
+VERSION: Final = 2
+
 
 class StoredDraft(Struct, frozen=True, kw_only=True):
     """A draft, with all that its next save needs."""
@@ -33,10 +35,15 @@ class StoredDraft(Struct, frozen=True, kw_only=True):
     known: KnownFiles
     name: str
     """The name under which the draft was last saved; empty if there is none."""
+    version: int = 1
+    """A draft of version 1 does not hold the user's scenario. Its choices apply to ``known.scenario``."""
 
 
 class DraftStore:
     """The place of one draft in the user's ``folder``. Plans in the private folder ``scratch`` are stored with it.
+
+    If two editors have resumed one draft, its folder belongs to the first that changes it. The other editor then takes
+    a new folder.
 
     Attributes:
         path: the draft's folder; None while nothing is stored.
@@ -47,6 +54,7 @@ class DraftStore:
         self._folder = folder
         self._scratch = scratch
         self._copied: set[Path] = set()
+        self._content = b""
 
     def load(self, path: Path) -> StoredDraft:
         """Read a draft, and go on storing it in the same place.
@@ -55,10 +63,13 @@ class DraftStore:
             EditRefused: the folder holds no draft.
         """
         try:
-            stored = msgspec.json.decode((path / _FILE).read_bytes(), type=StoredDraft)
+            self._content = (path / _FILE).read_bytes()
+            stored = msgspec.json.decode(self._content, type=StoredDraft)
             for plans in filter(Path.is_dir, path.iterdir()):
                 shutil.copytree(plans, self._scratch / plans.name)
                 self._copied.add(Path(plans.name))
+        except shutil.Error as problem:
+            raise EditRefused(f"{path} cannot be copied to {self._scratch.parent}; make room there") from problem
         except (OSError, msgspec.DecodeError) as problem:
             raise EditRefused(f"{path} holds no draft that can be read; name the floor plan instead") from problem
 
@@ -68,26 +79,47 @@ class DraftStore:
 
     def write(self, stored: StoredDraft) -> None:
         """Store a draft in place of the previous one. Raises OSError."""
-        if self.path is None or not self.path.is_dir():
-            self.path = self._make_folder(stored)
+        is_new = not self._is_own()
+        if is_new or self.path is None:
+            self.path = None
             self._copied.clear()
+            self._content = b""
+            self.path = self._make_folder(stored)
+        try:
+            self._write_into(self.path, stored)
+        except OSError:
+            if is_new:
+                shutil.rmtree(self.path, ignore_errors=True)
+            raise
 
+    def clear(self) -> None:
+        """Remove what is stored."""
+        if self.path is not None and self._is_own():
+            shutil.rmtree(self.path, ignore_errors=True)
+        self.path = None
+
+    def _write_into(self, path: Path, stored: StoredDraft) -> None:
         plans = []
         for plan in plans_of(stored.draft):
             file = Path(plan.file)
             if file.is_relative_to(self._scratch):
                 file = file.relative_to(self._scratch)
                 if file.parent not in self._copied:
-                    shutil.copytree(self._scratch / file.parent, self.path / file.parent, dirs_exist_ok=True)
+                    shutil.copytree(self._scratch / file.parent, path / file.parent, dirs_exist_ok=True)
                     self._copied.add(file.parent)
             plans.append(replace(plan, file=str(file)))
-        write_atomically(self.path / _FILE, msgspec.json.encode(replace(stored, draft=with_plans(stored.draft, plans))))
 
-    def clear(self) -> None:
-        """Remove what is stored."""
-        if self.path is not None:
-            shutil.rmtree(self.path, ignore_errors=True)
-            self.path = None
+        content = msgspec.json.encode(replace(stored, draft=with_plans(stored.draft, plans)))
+        if content != self._content:
+            write_atomically(path / _FILE, content)
+            self._content = content
+
+    def _is_own(self) -> bool:
+        """Whether the draft's folder still holds what this editor has read or written."""
+        try:
+            return self.path is not None and (self.path / _FILE).read_bytes() == self._content
+        except OSError:
+            return False
 
     def _make_folder(self, stored: StoredDraft) -> Path:
         draft = stored.draft

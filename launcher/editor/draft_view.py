@@ -11,7 +11,7 @@ from launcher.describe.starter.map_origin import assumptions_of
 from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DoubtView, DraftView, FloorView, ReadingView, Rings, RoomView
 from launcher.editor.reading import PlanPicture, PlanReading, read_draft
-from launcher.editor.rooms import name_rooms
+from launcher.editor.rooms import name_rooms, number_rooms
 from launcher.editor.survey import FloorSurvey, draw_space, survey_draft
 from launcher.editor.team_choice import complete_team
 from planning.map_files.text_file import is_plan
@@ -81,9 +81,11 @@ def _view_doubts(reading: PlanReading, survey: FloorSurvey) -> list[DoubtView]:
 
 
 def _view_rooms(draft: PlanDraft, survey: FloorSurvey) -> list[RoomView]:
-    middles = ((room, room.middle(survey.floor.polygon)) for room in name_rooms(survey, draft.names).kept)
+    named = len(name_rooms(survey, draft.names).kept)
     return [
-        RoomView(name=room.name, outline=room.outline.tolist(), middle=middle[:2]) for room, middle in middles if middle
+        RoomView(name=room.name, outline=room.outline.tolist(), middle=middle[:2], is_numbered=number >= named)
+        for number, room in enumerate(number_rooms(draft, survey).rooms)
+        if (middle := room.middle(survey.floor.polygon))
     ]
 
 

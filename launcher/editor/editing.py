@@ -8,10 +8,8 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, read_scenario
-from launcher.describe.starter.kinds import GENERIC, KINDS
+from launcher.describe.starter.kinds import KINDS
 from launcher.describe.starter.places import judge_start
-from launcher.describe.starter.radios import name_radio
 from launcher.editor.doubts import rule_on
 from launcher.editor.draft import EditRefused, PlanDraft, Stroke, rescaled
 from launcher.editor.messages import (
@@ -38,7 +36,7 @@ MOST_STROKES: Final = 1000
 
 
 def first_draft(named: PlanDraft) -> PlanDraft:
-    """Split the options behind ``#`` from the name of a plan. A saved map gets the team of the scenario beside it."""
+    """Split the options behind ``#`` from the name of a plan."""
     file, chosen = split_level(Path(named.file))
     if is_plan(file):
         entries = (entry.partition("=") for entry in (chosen or "").split(",") if entry)
@@ -46,41 +44,7 @@ def first_draft(named: PlanDraft) -> PlanDraft:
         draft = replace(named, file=str(file), level=options.pop("page", "1"), options=tuple(options.items()))
     else:
         draft = replace(named, file=str(file), options=(("", chosen),) if chosen else ())
-    if (scenario := scenario_beside(file)) is not None:
-        draft = with_team_of(draft, scenario)
     return replace(draft, levels=read_draft(draft).levels)
-
-
-def with_team_of(draft: PlanDraft, scenario: Scenario) -> PlanDraft:
-    """Return a draft with a scenario's positions. Robots, radio and north are taken too, unless the draft has them."""
-    robot = draft.robot or scenario.robots.profile
-    count = scenario.robot_count if draft.count is None else draft.count
-    base = None if scenario.base.is_suggested else scenario.base.position
-    agent = scenario.agent
-    heeds = agent.heeds and not KINDS[robot or GENERIC.name].is_slow
-    radio = draft.radio or name_radio(scenario.radio)
-    climbs = draft.climbs or bool(scenario.robots.climbs)
-    north_deg = scenario.north_deg if draft.north_deg is None else draft.north_deg
-    return replace(
-        draft,
-        base=base,
-        start=agent.start,
-        robot=robot,
-        count=count,
-        heeds=heeds,
-        radio=radio,
-        climbs=climbs,
-        north_deg=north_deg,
-    )
-
-
-def scenario_beside(file: Path) -> Scenario | None:
-    """Return the scenario that lies beside a map file, has its name and uses it; None if it is missing or faulty."""
-    try:
-        scenario = read_scenario(file.with_suffix(".toml"))
-    except ScenarioFault:
-        return None
-    return scenario if scenario.map == file.name and not scenario.storeys else None
 
 
 def edit_draft(draft: PlanDraft, edit: DraftEdit) -> PlanDraft:

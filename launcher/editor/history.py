@@ -69,6 +69,8 @@ class Revision:
     """What distinguishes this draft from the previous one."""
     storey: int = 0
     """The number of the storey on which that change was made."""
+    followed: int = 0
+    """How many of the document's changes from outside the draft has taken up."""
 
 
 class History:
@@ -96,17 +98,19 @@ class History:
     def add(self, draft: AnyDraft, document: Document, change: Change) -> None:
         """Make a draft the present one, unless it is that already. What was undone is forgotten."""
         if not self._done or draft != self._done[-1].draft:
-            self._done.append(Revision(draft, document, change, draft.shown if isinstance(draft, BuildingDraft) else 0))
+            storey = draft.shown if isinstance(draft, BuildingDraft) else 0
+            self._done.append(Revision(draft, document, change, storey, len(document.outside)))
             self._undone.clear()
 
-    def show(self, storey: int) -> None:
-        """Let the present draft show another storey. That is no change."""
-        self._done[-1] = replace(self._done[-1], draft=showing(self._done[-1].draft, storey))
+    def amend(self, draft: AnyDraft) -> None:
+        """Replace the present draft by one that is up to date with its files. That is no change to undo."""
+        present = self._done[-1]
+        self._done[-1] = replace(present, draft=draft, followed=len(present.document.outside))
 
-    def peek(self, *, back: bool) -> tuple[AnyDraft, Change]:
-        """The draft to which :meth:`move` leads, and the change that it undoes or redoes.
+    def peek(self, *, back: bool) -> tuple[Revision, Change]:
+        """The revision to which :meth:`move` leads, and the change that it undoes or redoes.
 
-        The draft shows the storey of that change.
+        Its draft shows the storey of that change.
 
         Raises:
             EditRefused: there is no such draft.
@@ -115,13 +119,11 @@ class History:
             raise EditRefused(f"There is nothing to {'undo' if back else 'redo'}.")
         changed = self._done[-1] if back else self._undone[-1]
         target = self._done[-2] if back else changed
-        return showing(target.draft, changed.storey), changed.change
+        return replace(target, draft=showing(target.draft, changed.storey)), changed.change
 
     def move(self, *, back: bool) -> None:
         """Undo or redo one change."""
-        draft, _ = self.peek(back=back)
         if back:
             self._undone.append(self._done.pop())
         else:
             self._done.append(self._undone.pop())
-        self._done[-1] = replace(self._done[-1], draft=draft)

@@ -31,6 +31,9 @@ Rings: TypeAlias = list[list[Point]]
 Step: TypeAlias = Literal["plan", "scale", "floor", "lay", "rooms", "stairs", "places", "robots", "run"]
 """A step of the page."""
 
+Consent: TypeAlias = Literal["unasked", "change", "keep"]
+"""Whether an edit may change further lines of the user's scenario."""
+
 
 class PageRequest(Struct, frozen=True, kw_only=True, tag_field="kind"):
     """The base of all requests."""
@@ -203,6 +206,14 @@ class SaveDraft(PageRequest, frozen=True, tag="save"):
     """The time to spend on the search for the team's size."""
     replaces: tuple[_Text, ...] = ()
     """The files that were in the way, and that the user has agreed to replace."""
+    accepts: str = ""
+    """The objection that the user has read, and in spite of which the files are saved."""
+
+
+class AnswerQuestion(PageRequest, frozen=True, tag="consent"):
+    """Answer the open :class:`LinesQuestion`."""
+
+    answer: Literal["change", "keep", "cancel"]
 
 
 class PlainRequest(PageRequest, frozen=True, tag="do"):
@@ -212,7 +223,9 @@ class PlainRequest(PageRequest, frozen=True, tag="do"):
     """Open the uploaded plan, add it as a storey, undo or redo an edit, show the team, or finish the search."""
 
 
-EditorRequest: TypeAlias = DraftEdit | StoreyEdit | BeginUpload | UploadPiece | SaveDraft | PlainRequest
+EditorRequest: TypeAlias = (
+    DraftEdit | StoreyEdit | BeginUpload | UploadPiece | SaveDraft | AnswerQuestion | PlainRequest
+)
 
 
 class FloorView(Struct, frozen=True, kw_only=True):
@@ -253,6 +266,8 @@ class RoomView(Struct, frozen=True, kw_only=True):
     name: str
     outline: list[Point]
     middle: Point
+    is_numbered: bool
+    """Whether the room has a number, because nobody has named it."""
 
 
 class DraftTeam(Struct, frozen=True, kw_only=True):
@@ -331,6 +346,27 @@ class BuildingView(Struct, frozen=True, kw_only=True):
     """Why storeys and stairs do not fit together."""
 
 
+class MarkView(Struct, frozen=True, kw_only=True):
+    """A position that the user's scenario states."""
+
+    kind: str
+    """``base``, ``start``, ``goal``, ``robot`` or ``router``."""
+    label: str
+    position: Point
+
+
+class ScenarioView(Struct, frozen=True, kw_only=True):
+    """The user's scenario."""
+
+    file: str
+    """The scenario's name."""
+    is_readable: bool = True
+    fault: str = ""
+    """Why ``sightline check`` would refuse the scenario."""
+    marks: list[MarkView] = []
+    """The positions on the shown storey."""
+
+
 class DraftView(Struct, frozen=True, kw_only=True):
     """A draft, and all that is derived from it."""
 
@@ -360,6 +396,8 @@ class DraftView(Struct, frozen=True, kw_only=True):
     team: DraftTeam | None
     """The team. Computing it takes long on a large floor, so it is None until the page asks for it."""
     building: BuildingView | None = None
+    scenario: ScenarioView | None = None
+    """None if the editor writes a new scenario."""
 
 
 class DraftFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="draft"):
@@ -405,13 +443,39 @@ class SavingState(Struct, frozen=True, kw_only=True):
     saved: tuple[str, ...] = ()
     """The files that hold the present draft."""
     changed: tuple[str, ...] = ()
-    """The files that were saved for the present draft, and that somebody has changed or removed since."""
+    """The files that were opened or saved for the present draft, and that somebody has changed or removed since."""
+    ignored: str = ""
+    """Why the draft cannot take up what the scenario's file holds now."""
     is_edited: bool = False
     """Whether the draft has changes that are not saved."""
     command: str = ""
     """The command that recovers these changes."""
     fault: str = ""
     """Why these changes cannot be recovered."""
+
+
+class LinesQuestion(Struct, frozen=True, kw_only=True, tag=True):
+    """Asks whether an edit may change lines of the user's scenario that its control does not stand for."""
+
+    reason: str
+    old: tuple[str, ...]
+    """The lines that would go."""
+    new: tuple[str, ...]
+    """The lines that would come."""
+    may_keep: bool
+    """Whether the edit can also be made without these changes."""
+
+
+class SaveQuestion(Struct, frozen=True, kw_only=True):
+    """What has kept the draft from being saved."""
+
+    text: str
+    in_the_way: tuple[str, ...]
+    """The files that hold something that the editor has not seen."""
+    objection: str
+    """The part of the text that is about the scenario's content."""
+    lines: tuple[str, ...]
+    """The lines of the scenario that would go."""
 
 
 class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work"):
@@ -423,10 +487,8 @@ class WorkFrame(Struct, frozen=True, kw_only=True, tag_field="kind", tag="work")
     """Whether the kernels of missions are being compiled. That happens once after an installation."""
     folder: str
     saving: SavingState = SavingState()
-    in_the_way: tuple[str, ...] = ()
-    """The files that kept the draft from being saved, because they hold something that the editor has not seen."""
-    question: str = ""
-    """What the user has to know before these files are replaced."""
+    save_question: SaveQuestion | None = None
+    lines_question: LinesQuestion | None = None
     mission: str = ""
     """The address of a console that shows a mission."""
     sizing: SizingLine | None = None

@@ -4,16 +4,20 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from functools import lru_cache
+from pathlib import Path
 from typing import Final
 
 import shapely
 from shapely.geometry.base import BaseGeometry
 
-from launcher.editor.draft import RoomName
-from launcher.editor.reading import KEPT
+from launcher.editor.draft import PlanDraft, RoomName
+from launcher.editor.reading import KEPT, read_draft
 from launcher.editor.survey import FloorSurvey
+from planning.environment import Environment
 from planning.environment.named_rooms import Room, plain_name, room_at
 from planning.environment.room_outlines import RoomOutlines, outline_of
+from planning.map_files.names.numbering import with_numbered_rooms
+from planning.map_files.text_file import is_plan
 
 _LEAST_ROOM_M2: Final = 1.5
 
@@ -59,6 +63,18 @@ def name_rooms(survey: FloorSurvey, names: tuple[RoomName, ...]) -> NamedRooms:
     saved = {"", *(room.name for room in kept)}
     every = dict.fromkeys([*(room.name for room in rooms), *blocked.values()])
     return NamedRooms(kept, tuple(name for name in every if name not in saved))
+
+
+def number_rooms(draft: PlanDraft, survey: FloorSurvey) -> Environment:
+    """The floor with its named rooms. If the plan is a picture without readable names, the others get numbers."""
+    read = read_draft(draft).floor
+    return _number_rooms(survey, draft.names, needs_numbers=is_plan(Path(draft.file)) and not (read and read.rooms))
+
+
+@lru_cache(maxsize=KEPT)
+def _number_rooms(survey: FloorSurvey, names: tuple[RoomName, ...], *, needs_numbers: bool) -> Environment:
+    named = survey.floor.with_rooms(name_rooms(survey, names).kept)
+    return with_numbered_rooms(named) if needs_numbers else named
 
 
 def _divide(room: Room, survey: FloorSurvey) -> list[Room]:

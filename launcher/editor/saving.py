@@ -11,12 +11,7 @@ from pathlib import Path
 
 from msgspec import Struct
 
-
-class ScenarioCopy(Struct, frozen=True):
-    """The content of a scenario, and the file from which it was read."""
-
-    file: str
-    content: bytes
+from launcher.editor.draft import ScenarioCopy
 
 
 class KnownFiles(Struct, frozen=True, kw_only=True):
@@ -59,17 +54,30 @@ class SavedFiles:
         """The names of the foreign files that :meth:`write` would replace."""
         return [name for name in self._differing(files) if self.is_foreign(name)]
 
-    def scenarios(self, name: str) -> list[ScenarioCopy]:
-        """The scenarios whose keys a save into the file ``name`` should keep, the best first.
+    def find_changed_scenario(self) -> ScenarioCopy | None:
+        """What the file of the latest scenario holds now; None unless somebody else has changed it."""
+        if self.known.scenario is None:
+            return None
+        file = self.folder / Path(self.known.scenario.file).name
+        if file.name not in self.known.digests or not self.changed([file.name]):
+            return None
+        try:
+            return ScenarioCopy(str(file), file.read_bytes())
+        except OSError:
+            return None
 
-        The files on disk come first, because the user may have edited them meanwhile.
-        """
-        if (latest := self.known.scenario) is None:
-            return []
-        return [*filter(None, map(self._read_scenario, (name, Path(latest.file).name))), latest]
+    def accept(self, scenario: ScenarioCopy) -> None:
+        """Note that the editor has read a scenario in the folder again."""
+        digests = self.known.digests | {Path(scenario.file).name: digest_of(scenario.content)}
+        self.known = KnownFiles(digests=digests, scenario=scenario)
 
-    def explain(self, in_the_way: Sequence[str], kept: ScenarioCopy | None) -> str:
-        """Say why files are in the way. ``kept`` is the one of :meth:`scenarios` whose keys the save would keep."""
+    def forget_scenario(self) -> None:
+        """Treat all scenarios in the folder as foreign files."""
+        digests = {name: digest for name, digest in self.known.digests.items() if not name.endswith(".toml")}
+        self.known = KnownFiles(digests=digests)
+
+    def explain(self, in_the_way: Sequence[str]) -> str:
+        """Say why files are in the way."""
         others = [name for name in in_the_way if name not in self.known.digests]
         changed = [name for name in in_the_way if name in self.known.digests]
 
@@ -79,11 +87,7 @@ class SavedFiles:
         if changed:
             verb = "have" if len(changed) > 1 else "has"
             sentences.append(f"{', '.join(changed)} {verb} been changed outside the editor.")
-        for name in changed:
-            if name.endswith(".toml") and kept == self._read_scenario(name):
-                sentences.append("The scenario gets the choices of this page, and keeps its other keys and comments.")
-            elif name.endswith(".toml"):
-                sentences.append(f"{name} is not a valid scenario now, so those changes would be lost.")
+            sentences.append("Those changes would be lost.")
         return " ".join(sentences)
 
     def write(self, files: Mapping[str, bytes]) -> None:
@@ -108,11 +112,6 @@ class SavedFiles:
         digests = self.known.digests | {name: digest_of(content) for name, content in files.items()}
         scenarios = (ScenarioCopy(str(self.folder / name), files[name]) for name in files if name.endswith(".toml"))
         self.known = KnownFiles(digests=digests, scenario=next(scenarios, self.known.scenario))
-
-    def _read_scenario(self, name: str) -> ScenarioCopy | None:
-        """What a scenario holds now; None unless the editor has opened or written that file, and it still exists."""
-        file = self.folder / name
-        return ScenarioCopy(str(file), file.read_bytes()) if name in self.known.digests and file.is_file() else None
 
     def _differing(self, files: Mapping[str, bytes]) -> list[str]:
         return [name for name, content in files.items() if not _holds(self.folder / name, digest_of(content))]

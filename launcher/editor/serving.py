@@ -63,11 +63,10 @@ def serve_editor(
         folder: where map, scenario and report are saved.
         kind: the kind of the robots.
         count: the number of robots. With None, the floor's rough estimate of that number is used.
-        radio: the team's radio. The default is the radio of the scenario beside a saved map, or otherwise a radio that
-            walls block.
+        radio: the team's radio. The default is that of an opened scenario, or otherwise a radio that walls block.
         climbs: whether the robots take stairs.
-        north_deg: the direction of north, counter-clockwise from the map's x axis. The default comes from the scenario
-            beside a saved map. Without such a scenario, north is unknown.
+        north_deg: the direction of north, counter-clockwise from the map's x axis. The default is that of an opened
+            scenario, or otherwise unknown.
 
     Raises:
         ScenarioFault: there is no such plan.

@@ -7,14 +7,12 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from launcher.describe.starter.storey_files import has_storeys
-from launcher.editor.editing import scenario_beside
 from launcher.editor.reading import read_draft
-from launcher.editor.saving import KnownFiles, ScenarioCopy, digest_of
-from launcher.editor.storeys.building_draft import AnyDraft, plans_of, with_plans
+from launcher.editor.saving import KnownFiles, digest_of
+from launcher.editor.storeys.building_draft import AnyDraft, plans_of, scenario_of, with_plans
 
 
-def copy_sources(draft: AnyDraft, present: AnyDraft | None, named: Path, scratch: Path) -> tuple[AnyDraft, KnownFiles]:
+def copy_sources(draft: AnyDraft, present: AnyDraft | None, scratch: Path) -> tuple[AnyDraft, KnownFiles]:
     """Return a draft that reads copies of its saved maps, and what has been opened.
 
     A draft's corrections apply to the map as it was opened. Without the copy, they would be applied a second time to a
@@ -23,7 +21,6 @@ def copy_sources(draft: AnyDraft, present: AnyDraft | None, named: Path, scratch
     Args:
         draft: the draft after a file was opened.
         present: the draft before that. Its maps are copies already.
-        named: the opened file, without its options.
         scratch: the private folder that takes the copies.
     """
     already = {Path(plan.file) for plan in plans_of(present)} if present else set()
@@ -46,9 +43,7 @@ def copy_sources(draft: AnyDraft, present: AnyDraft | None, named: Path, scratch
             digests[source.name] = digest_of(content)
         plans.append(replace(plan, file=str(folders[file] / file.name)))
 
-    scenario = None
-    if has_storeys(named) or scenario_beside(named) is not None:
-        file = named if has_storeys(named) else named.with_suffix(".toml")
-        scenario = ScenarioCopy(str(file), file.read_bytes())
-        digests[file.name] = digest_of(scenario.content)
+    scenario = scenario_of(draft)
+    if scenario is not None:
+        digests[Path(scenario.file).name] = digest_of(scenario.content)
     return with_plans(draft, plans), KnownFiles(digests=digests, scenario=scenario)

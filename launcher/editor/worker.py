@@ -11,71 +11,100 @@ from pathlib import Path
 
 import msgspec
 
-from launcher.editor.draft_files import make_files
+from launcher.editor.draft import EditRefused, PlanDraft, ScenarioCopy
 from launcher.editor.draft_view import view_draft
-from launcher.editor.editing import floor_of
+from launcher.editor.files_to_save import make_files, make_first_scenario
+from launcher.editor.messages import DraftView
 from launcher.editor.reading import read_draft
-from launcher.editor.saving import KnownFiles, ScenarioCopy
-from launcher.editor.scenario_update import first_valid, update_scenario
+from launcher.editor.saving import KnownFiles
+from launcher.editor.scenario.adoption import follow_file, migrate_draft, with_options
+from launcher.editor.scenario.proposal import ConsentNeeded
+from launcher.editor.scenario.scenario_edits import edit_with_scenario, follow_building, with_scenario
+from launcher.editor.scenario.scenario_view import view_scenario
 from launcher.editor.sources import copy_sources
-from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, shown_plan
+from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, scenario_of, shown_plan
 from launcher.editor.storeys.building_edits import edit_any
-from launcher.editor.storeys.building_files import make_building_files
 from launcher.editor.storeys.building_view import view_building
-from launcher.editor.storeys.laying import stack_draft
 from launcher.editor.storeys.opening import open_file
-from launcher.editor.tasks import WorkerResult, WorkerTask
-from planning.environment import Environment
-from planning.map_files.text_file import split_level
+from launcher.editor.tasks import FilesToSave, WorkerAnswer, WorkerResult, WorkerTask
+from planning.map_files.own_json import write_atomically
 
 
-def carry_out(task: WorkerTask, scratch: Path) -> WorkerResult:
-    """Carry out a task. The draft's picture and the copies of opened maps go into the private folder ``scratch``.
+def answer(task: WorkerTask, scratch: Path) -> WorkerAnswer:
+    """Carry out a task. The draft's picture and the copies of opened maps go into the private folder ``scratch``."""
+    try:
+        return _carry_out(task, scratch)
+    except ConsentNeeded as needed:
+        return needed.question
+    except ValueError as problem:
+        return str(problem)
+    except OSError as problem:
+        return f"{problem.filename or scratch.parent} cannot be used ({problem.strerror}). Fix that, and try again."
 
-    Raises:
-        ValueError: the edit is refused, or the draft cannot be saved. The text is a sentence for the user.
-    """
+
+def _carry_out(task: WorkerTask, scratch: Path) -> WorkerResult:
     draft = task.draft
     opened = KnownFiles()
     if task.opens is not None:
-        draft = open_file(task.opens, task.draft, adds=task.adds)
-        draft, opened = copy_sources(draft, task.draft, split_level(Path(task.opens.file))[0], scratch)
+        draft, opened = _open(task, task.opens, scratch)
     assert draft is not None
-    if task.edit is not None:
+
+    if task.migrates is not None:
+        draft = migrate_draft(draft, task.migrates)
+    for known, outside in task.outside:
+        draft = follow_file(draft, _scenario_to_save(draft, known), known, outside)
+    if task.edit is not None and scenario_of(draft) is not None:
+        draft = edit_with_scenario(draft, task.edit, task.consent)
+    elif task.edit is not None:
         draft = edit_any(draft, task.edit)
 
-    if isinstance(draft, BuildingDraft):
-        view = view_building(draft, with_team=task.with_team)
-    else:
-        view = view_draft(draft, with_team=task.with_team)
+    view = _view(draft, with_team=task.with_team)
     picture = read_draft(shown_plan(draft)).picture
     if picture is not None and not (scratch / view.picture).exists():
-        (scratch / view.picture).write_bytes(picture.png)
+        write_atomically(scratch / view.picture, picture.png)
 
-    kept = first_valid(task.scenarios)
-    files = _make_files(draft, Path(task.save_as), kept, scratch / view.picture) if task.save_as else {}
-    return WorkerResult(draft=draft, view=view, opened=opened, files=files, kept=kept)
+    files = FilesToSave()
+    if task.save_as:
+        scenario = Path(task.save_as)
+        files = make_files(draft, scenario, scratch / view.picture)
+        if scenario_of(draft) is not None and scenario.name in files.contents:
+            draft = with_scenario(draft, ScenarioCopy(task.save_as, files.contents[scenario.name]))
+    return WorkerResult(draft=draft, view=view, opened=opened, files=files)
 
 
-def _make_files(draft: AnyDraft, scenario: Path, kept: ScenarioCopy | None, picture: Path) -> dict[str, bytes]:
+def _open(task: WorkerTask, named: PlanDraft, scratch: Path) -> tuple[AnyDraft, KnownFiles]:
+    draft, opened = copy_sources(open_file(named, task.draft, adds=task.adds), task.draft, scratch)
+    if (copy := scenario_of(draft)) is None:
+        return draft, opened
+    if task.adds and task.draft is not None:
+        return follow_building(task.draft, draft, task.consent), opened
+
+    draft = with_scenario(draft, copy)
+    is_new = task.draft is None or copy != scenario_of(task.draft)
+    return with_options(draft, named) if is_new else draft, opened
+
+
+def _scenario_to_save(draft: AnyDraft, known: ScenarioCopy) -> ScenarioCopy:
+    """The scenario that a draft would save in place of ``known``."""
+    try:
+        return scenario_of(draft) or ScenarioCopy(known.file, make_first_scenario(draft, Path(known.file).stem))
+    except EditRefused:  # the draft's own team has no room
+        return known
+
+
+def _view(draft: AnyDraft, *, with_team: bool) -> DraftView:
+    copy = scenario_of(draft)
+    suggests = with_team and copy is None
     if isinstance(draft, BuildingDraft):
-        files = make_building_files(draft, scenario.stem)
-        floor: Environment = stack_draft(draft)
+        view = view_building(draft, with_team=suggests)
     else:
-        files = make_files(draft, scenario.stem, picture)
-        floor = floor_of(draft)
-    if kept is not None:
-        files[scenario.name] = update_scenario(kept, files[scenario.name], scenario, floor)
-    return files
+        view = view_draft(draft, with_team=suggests)
+    return view if copy is None else view_scenario(view, draft, copy, with_team=with_team)
 
 
 def _work(scratch: Path) -> None:
     for line in sys.stdin.buffer:
-        result: WorkerResult | str
-        try:
-            result = carry_out(msgspec.json.decode(line, type=WorkerTask), scratch)
-        except ValueError as problem:
-            result = str(problem)
+        result = answer(msgspec.json.decode(line, type=WorkerTask), scratch)
         sys.stdout.buffer.write(msgspec.json.encode(result) + b"\n")
         sys.stdout.buffer.flush()
 

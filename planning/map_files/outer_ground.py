@@ -37,7 +37,7 @@ def find_outside(ground: Bools, gap_cells: float) -> Bools:
     margin = math.ceil(radius) + 2
     padded = np.pad(ground, margin, constant_values=True)
     centres, _ = scipy.ndimage.label(scipy.ndimage.distance_transform_edt(padded) > radius)
-    swept = scipy.ndimage.distance_transform_edt(centres != centres[0, 0]) <= radius + 1
+    swept = scipy.ndimage.distance_transform_edt(centres != centres[0, 0]) <= radius
     outside: Bools = ground & swept[margin:-margin, margin:-margin]
     return outside
 

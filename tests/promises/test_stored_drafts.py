@@ -14,7 +14,7 @@ import tomllib
 import msgspec
 import pytest
 
-from launcher.editor.draft import PlanDraft
+from launcher.editor.draft import EditRefused, PlanDraft
 from launcher.editor.draft_store import DraftStore, find_drafts
 from launcher.editor.messages import SaveDraft
 from launcher.editor.session import EditorSession
@@ -57,7 +57,10 @@ async def resume_and_save(name, folder, scratch):
     session.recover(folder / f"{name}.draft")
     try:
         await session.begin()
-        await session.take(SaveDraft(name=name, replaces=("flat.toml",)))
+        with pytest.raises(EditRefused, match="These lines"):
+            await session.take(SaveDraft(name=name))
+        assert "radius_m = 0.17" in session.work.save_question.lines  # the draft has chosen a larger robot
+        await session.take(SaveDraft(name=name, accepts=session.work.save_question.objection))
     finally:
         await session.close()
 

@@ -269,7 +269,16 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
             ground = Ground(file, join_storeys(file, scenario, read_map(map_file)))
         else:
             ground = Ground.around(file, map_file, "base.position", scenario.base.position, scenario.map_tolerance_m)
+    return fit_to_map(scenario, ground), ground
 
+
+def fit_to_map(scenario: Scenario, ground: Ground) -> Scenario:
+    """Return the scenario with its routers on the stairs that they stand on.
+
+    Raises:
+        ScenarioFault: the scenario does not work in a building, or the map is too large for missions.
+    """
+    file = ground.file
     if (building := ground.environment.building) is not None:
         routers = tuple(map(building.step_on, scenario.radio.routers))
         tables = {
@@ -283,7 +292,7 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
 
     for layer in ground.environment.layers:
         check_corners(f"{file}: map: ", layer)
-    return scenario, ground
+    return scenario
 
 
 def check_corners(place: str, environment: Environment) -> None:

@@ -23,13 +23,19 @@ def read_toml(path: Path, fault: type[ValueError]) -> dict[str, Any]:
         fault: the exception to raise; its text names file, place and remedy in one sentence.
     """
     try:
-        text = decode(path.read_bytes())
+        return parse_toml(path.read_bytes(), path, fault)
+    except OSError as error:
+        raise fault(f"{path}: cannot be read ({error.strerror}); give the path of a TOML file") from error
+
+
+def parse_toml(data: bytes, path: Path, fault: type[ValueError]) -> dict[str, Any]:
+    """As :func:`read_toml`, for the bytes that ``path`` holds."""
+    try:
+        text = decode(data)
         if text.is_guess:
             raise NotText
         content = tomllib.loads(text.content)
         problem = _find_problem(content, "", 0)
-    except OSError as error:
-        raise fault(f"{path}: cannot be read ({error.strerror}); give the path of a TOML file") from error
     except NotText as error:
         raise fault(f"{path}: is not text in UTF-8; save it as UTF-8") from error
     except tomllib.TOMLDecodeError as error:

@@ -109,12 +109,11 @@ def write_scenario(
 
     moves = "Your robot drives" if robot else "A person walks"
     relays = "routers" if not count else "robots and routers" if routers else "robots"
-    links = "lines of sight" if radio is BY_SIGHT else "radio links"
     wifi = [_WIFI] if not count and robot is None else []
     length_s = duration_s or (SLOW_DURATION_S if kind.is_slow else DURATION_S)
     why_suggested = "while the position is this one, `sightline size` also tries others"
 
-    story = f"{moves} from room to room, and {relays} keep a chain of {links} to the base station."
+    story = f"{moves} from room to room, and {relays} keep a chain of links to the base station."
     document = tomlkit.document()
     document.add(tomlkit.comment(story))
     document.add(tomlkit.comment(f"Positions are {form}. docs/reference/scenario_keys.md lists all scenario keys."))

@@ -25,6 +25,11 @@ export function withQuotes(text) {
   return text.replace(/`(sightline[^`]*)`/g, "“$1”");
 }
 
+/** Whether a save is under way. During other work, a click on Save waits its turn. @param {Work} work */
+export function isSaving({ busy }) {
+  return busy === "Saving" || busy === "Starting the mission";
+}
+
 /** @param {string} id of an input, a select or a button */
 export function field(id) {
   return /** @type {HTMLInputElement} */ (part(id));
@@ -48,6 +53,8 @@ export function showControls(editor) {
   showReadings(editor);
   if (draft?.team) showTeam(editor, draft.team);
   if (work) showWork(work, draft?.team ?? null);
+  if (work) showSaveButtons(work, draft);
+  showScenarioSteps(draft);
   showRemedies(editor);
 }
 
@@ -190,12 +197,12 @@ function showRooms(editor) {
     part("rooms"),
     rooms,
     ({ name, middle }) => `${middle} ${name}`,
-    (entry, { name, middle }) => {
+    (entry, { name, middle, is_numbered }) => {
       fill(entry, [
         ["span", name],
         ["button", "Remove"],
       ]);
-      buttonOf(entry, () => editor.send({ kind: "room", room: { position: middle, name: "" } }));
+      buttonOf(entry, () => editor.send({ kind: "room", room: { position: middle, name: "" } })).hidden = is_numbered;
     },
   );
 }
@@ -239,8 +246,6 @@ function showWork({ busy, compiling, mission, sizing, sizing_fault, report }, te
   setText(part("busy"), `${busy} …`);
   const once = "Sightline compiles its simulation once after an installation. Trials wait a minute or two for that.";
   setText(part("compiling"), compiling ? once : "");
-  for (const id of ["save", "watch", "size-team"]) field(id).disabled = Boolean(busy || !team || team.fault);
-  field("size-team").disabled ||= sizing?.finished === false;
   showLink("mission", mission);
   showLink("report", report);
   setText(part("sizing-fault"), withQuotes(sizing_fault));
@@ -255,6 +260,23 @@ function showWork({ busy, compiling, mission, sizing, sizing_fault, report }, te
   part("adopt").hidden = !sizing.finished || !sizing.robots || !(moves || differs);
   const number = `Take ${sizing.robots}, not ${team?.count}${moves ? ", and that position" : ""}`;
   setText(part("adopt"), differs ? number : "Take that position");
+}
+
+/** @param {Work} work @param {Draft | null} draft */
+function showSaveButtons(work, draft) {
+  const isRefused = !draft?.team || Boolean(draft.team.fault);
+  field("save").disabled = isSaving(work) || (isRefused && !draft?.scenario);
+  field("watch").disabled = isSaving(work) || isRefused || Boolean(draft?.scenario?.fault);
+  field("size-team").disabled = field("watch").disabled || work.sizing?.finished === false;
+}
+
+/** Hide what does not apply to the user's scenario, and all of the team if that cannot be read. @param {Draft | null} draft */
+function showScenarioSteps(draft) {
+  part("new-person").hidden = Boolean(draft?.scenario);
+  if (draft?.scenario?.is_readable !== false) return;
+  for (const element of document.querySelectorAll('[data-for="places"], [data-for="robots"]')) {
+    element.setAttribute("hidden", "");
+  }
 }
 
 /** A button for each remedy that the remarks name. @param {Editor} editor */

@@ -17,6 +17,7 @@ const WORDS = {
   swing: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
   thin: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
   door: { ask: "Wall or door?", wall: "Wall", floor: "Door" },
+  gap: { ask: "Does the floor end here? If not, draw it with “Erase”.", wall: "It ends here" },
   area: { ask: "Floor or not?", wall: "No floor", floor: "Floor" },
   unsupported: { ask: "Floor or not?", wall: "No floor", floor: "Floor", clear: "Void" },
   drop: { ask: "Floor or not?", wall: "No floor", floor: "Floor", clear: "Void" },

@@ -23,7 +23,7 @@ type BuildingDoubt = "unsupported" | "element" | "storey" | "flight" | "entrance
 
 export interface Doubt {
   number: number;
-  kind: PictureDoubt | BuildingDoubt;
+  kind: PictureDoubt | BuildingDoubt | "gap";
   text: string;
   rings: Rings;
   position: Point;
@@ -39,6 +39,7 @@ export interface Room {
   name: string;
   outline: Point[];
   middle: Point;
+  is_numbered: boolean;
 }
 
 export interface Team {
@@ -81,6 +82,19 @@ export interface Building {
   fault: string;
 }
 
+export interface Mark {
+  kind: "base" | "start" | "goal" | "robot" | "router";
+  label: string;
+  position: Point;
+}
+
+export interface Scenario {
+  file: string;
+  is_readable: boolean;
+  fault: string;
+  marks: Mark[];
+}
+
 export interface Draft {
   file: string;
   is_picture: boolean;
@@ -101,6 +115,7 @@ export interface Draft {
   left_out: string[];
   team: Team | null;
   building: Building | null;
+  scenario: Scenario | null;
 }
 
 export interface Remedy {
@@ -124,9 +139,24 @@ export interface SavingState {
   name: string;
   saved: string[];
   changed: string[];
+  ignored: string;
   is_edited: boolean;
   command: string;
   fault: string;
+}
+
+export interface LinesQuestion {
+  reason: string;
+  old: string[];
+  new: string[];
+  may_keep: boolean;
+}
+
+export interface SaveQuestion {
+  text: string;
+  in_the_way: string[];
+  objection: string;
+  lines: string[];
 }
 
 export interface Work {
@@ -135,8 +165,8 @@ export interface Work {
   compiling: boolean;
   folder: string;
   saving: SavingState;
-  in_the_way: string[];
-  question: string;
+  save_question: SaveQuestion | null;
+  lines_question: LinesQuestion | null;
   mission: string;
   sizing: Sizing | null;
   sizing_fault: string;

@@ -1,14 +1,14 @@
 /** Draws a draft over its plan. */
 
 import { drawLabels } from "./map/labels.js";
-import { drawBase, drawPerson, FONT } from "./map/marks.js";
+import { drawBase, drawPerson, drawRobot, drawRouter, drawTarget, FONT } from "./map/marks.js";
 import { hatching } from "./map/palette.js";
 import { View } from "./map/view.js";
 import { toPlan } from "./poses.js";
 import { ORDER, showsTeam } from "./steps.js";
 import { distance_m } from "./words.js";
 
-/** @import {Building, Doubt, Draft, Rings, Room, Sizing, Step} from "./drafts.js" */
+/** @import {Building, Doubt, Draft, Mark, Rings, Room, Sizing, Step} from "./drafts.js" */
 /** @import {Box, Label} from "./map/labels.js" */
 /** @import {Palette} from "./map/palette.js" */
 /** @import {Sheet} from "./sheet.js" */
@@ -19,6 +19,7 @@ const DOUBTED = "#e8710a";
 const SMALL_PX = [480, 360];
 /** The room that the marker of the base station or of the person needs. */
 const MARKER_PX = 28;
+const NEEDED = { gap: 15, weight: 700, needed: true };
 const TAG_FONT = `600 13px ${FONT}`;
 
 /** @typedef {CanvasRenderingContext2D} Context */
@@ -52,26 +53,21 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
   if (step === "floor") drawDoubts(context, sheet, draft.doubts, asked);
   const leftOut = draft.doubts.filter(({ kind }) => kind === "flight" || kind === "lift");
   if (step === "stairs") drawDoubts(context, sheet, leftOut, undefined);
-  const markers = showsTeam(step) ? [draft.team?.base, draft.team?.start].filter((at) => at != null) : [];
+  const marks = ORDER.indexOf(step) >= ORDER.indexOf("floor") ? marksOf(draft, step) : [];
+  const markers = marks.map(({ position }) => position);
   const isNamed = ORDER.indexOf(step) >= ORDER.indexOf("rooms");
   const written = isNamed ? drawRoomNames(context, sheet, draft.rooms, step, markers) : [];
   if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
-  /** @type {Label[]} */
-  const labels = [];
+  const labels = marks.map((mark) => drawMark(context, sheet, mark));
   const shown = draft.building?.storeys[draft.building.shown];
   const onPlan = (/** @type {Point} */ position) => (shown ? toPlan(shown.pose, position) : position);
   if (showsTeam(step) && draft.team) {
-    const { base, start } = draft.team;
-    if (base) drawBase(context, view.toScreen(base), colours);
-    if (start) drawPerson(context, view.toScreen(start), colours, true);
-    const common = { gap: 15, weight: 700, needed: true };
-    if (base) labels.push({ ...common, text: "base station", at: view.toScreen(base), colour: colours.ink });
-    if (start) labels.push({ ...common, text: "person", at: view.toScreen(start), colour: colours.person });
+    const { base } = draft.team;
     const better = step === "run" && sizing?.places.find(({ chosen, suggested }) => chosen && !suggested);
     if (better && better.storey === shown?.name && String(onPlan(better.position)) !== String(base)) {
       const at = view.toScreen(onPlan(better.position));
       drawBase(context, at, colours);
-      labels.push({ ...common, text: "recommended base station", at, colour: colours.ink });
+      labels.push({ ...NEEDED, text: "recommended base station", at, colour: colours.ink });
     }
   }
   for (const { number, position, storey } of (step === "run" && sizing?.weak_places) || []) {
@@ -82,6 +78,34 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
   if (sheet.sketch) drawSketch(context, sheet, sheet.sketch, !draft.needs_scale);
   else if (step === "scale" && ruler) drawSketch(context, sheet, ruler, ruler === draft.ruler);
   if (sheet.aims) drawCross(context, view.toScreen(view.center), colours.ink);
+}
+
+/**
+ * The positions that the user's scenario states, or else those of a new scenario.
+ * @param {Draft} draft
+ * @param {Step} step
+ * @returns {Mark[]}
+ */
+function marksOf({ scenario, team }, step) {
+  if (scenario) return scenario.marks;
+  /** @type {Mark[]} */
+  const marks = [];
+  if (showsTeam(step) && team?.base) marks.push({ kind: "base", label: "base station", position: team.base });
+  if (showsTeam(step) && team?.start) marks.push({ kind: "start", label: "person", position: team.start });
+  return marks;
+}
+
+/** @param {Context} context @param {Sheet} sheet @param {Mark} mark @returns {Label} */
+function drawMark(context, { view, colours }, { kind, label, position }) {
+  const at = view.toScreen(position);
+  const robot = { radius: 7, mode: null, heading_rad: null, relay: false, there: true };
+  if (kind === "base") drawBase(context, at, colours);
+  if (kind === "start") drawPerson(context, at, colours, true);
+  if (kind === "goal") drawTarget(context, at, colours);
+  if (kind === "robot") drawRobot(context, at, robot, colours);
+  if (kind === "router") drawRouter(context, at, colours);
+  const colour = kind === "start" ? colours.person : colours.ink;
+  return { ...NEEDED, needed: kind === "base" || kind === "start", text: label, at, colour };
 }
 
 /** @param {Context} context @param {Sheet} sheet @param {Draft} draft @param {Step} step */

@@ -7,6 +7,7 @@ import { Feed } from "./feed.js";
 import { fill, part } from "./lists.js";
 import { showScale } from "./map/scale.js";
 import { toBuilding, toPlan } from "./poses.js";
+import { Question } from "./question.js";
 import { Saving } from "./saving.js";
 import { Sheet } from "./sheet.js";
 import { beside, firstStep, isOpen, ORDER, STEPS, showsTeam } from "./steps.js";
@@ -48,6 +49,7 @@ export class Editor {
   picture = new Image();
   storeys = new Storeys(this);
   #saving = new Saving(this);
+  #question = new Question(this);
   #doubts = new Doubts(this);
   /** @type {Point | null} a position in the room whose name is being typed */
   #naming = null;
@@ -58,6 +60,7 @@ export class Editor {
     this.#doubts.listen();
     this.storeys.listen();
     this.#saving.listen();
+    this.#question.listen();
     this.#listenToFiles();
     this.#listenToTools();
     this.#listenToForms();
@@ -94,6 +97,7 @@ export class Editor {
    */
   async send(request, keepsNote = false) {
     if (!keepsNote) part("notes").replaceChildren();
+    if (!this.connected) return this.#note({ accepted: false, text: "There is no connection to the editor" });
     return this.#note(await this.#feed.request(request));
   }
 
@@ -123,7 +127,7 @@ export class Editor {
   async #adopt() {
     const [count, place] = [this.work?.sizing?.robots ?? null, betterPlace(this.work?.sizing, this.draft?.team)];
     const request = place ? { kind: "answer", base: place.position, start: place.start } : { kind: "robots" };
-    if (await this.send({ ...request, count })) this.#saving.save(null);
+    if ((await this.send({ ...request, count })) && !this.work?.lines_question) this.#saving.save(null);
   }
 
   /** @param {Pick<Answer, "accepted" | "text">} answer */
@@ -183,6 +187,8 @@ export class Editor {
     const step = before ? this.step : reloaded;
     if (!step || !isOpen(step, draft)) return this.goTo(firstStep(draft));
     if (!before) return this.goTo(step);
+    const countStoreys = (/** @type {Draft} */ { building }) => building?.storeys.length ?? 1;
+    if (before.scenario && countStoreys(draft) > countStoreys(before)) return this.goTo(firstStep(draft));
     this.#frame();
     this.show();
   }
@@ -206,8 +212,10 @@ export class Editor {
     this.storeys.show();
     this.#doubts.show();
     this.#saving.show();
+    this.#question.show();
     this.sheet.touch();
-    if (showsTeam(this.step) && this.connected && this.draft?.floor && !this.draft.team && !this.#asksTeam) {
+    const lacksTeam = this.draft?.floor && !this.draft.team && this.draft.scenario?.is_readable !== false;
+    if (showsTeam(this.step) && this.connected && lacksTeam && !this.#asksTeam) {
       this.#asksTeam = true;
       this.send({ kind: "do", what: "team" }, true);
     }
@@ -288,7 +296,7 @@ export class Editor {
     if (!files.length) return;
     part("notes").replaceChildren();
     const isOpened = this.#note(await upload(files, (request) => this.#feed.request(request), what));
-    if (!isOpened || !this.draft) return;
+    if (!isOpened || !this.draft || this.work?.lines_question) return;
     const notes = [...part("notes").children]; // they tell what has become of the previous plan
     this.goTo(firstStep(this.draft));
     part("notes").replaceChildren(...notes);
@@ -358,9 +366,11 @@ export class Editor {
       field("count").reportValidity() && this.#setCount(field("count").valueAsNumber || null);
   }
 
-  /** @param {number | null} count */
-  #setCount(count) {
-    return this.send({ kind: "robots", count });
+  /** Send a number. If it is not taken, the field shows the draft's number again. @param {number | null} count */
+  async #setCount(count) {
+    await this.send({ kind: "robots", count });
+    if (this.draft?.team && field("count").valueAsNumber === count)
+      field("count").value = String(this.draft.team.count);
   }
 
   #setScale() {

@@ -78,7 +78,7 @@ export class Storeys {
     }
     part("more-storeys").hidden ||= !draft || (building?.storeys.length ?? 1) >= MOST_STOREYS;
     field("add-storey").disabled = Boolean(work?.busy);
-    part("others-tried").hidden = Boolean(building);
+    part("others-tried").hidden = Boolean(building || draft?.scenario);
     if (!building) return;
     this.#showList(building);
     this.#fillForms(building);

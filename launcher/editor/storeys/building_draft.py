@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import math
+import re
 from collections.abc import Sequence
 from typing import TypeAlias
 
 from msgspec import Struct
 from msgspec.structs import replace
 
-from launcher.editor.draft import PlanDraft
+from launcher.editor.draft import PlanDraft, ScenarioCopy
 from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from protocol.messages import Point
 
@@ -56,8 +57,8 @@ class StoreyDraft(Struct, frozen=True, kw_only=True):
 class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
     """The storeys, and the stairs and lifts between them.
 
-    The first storey's plan stores the choice of robots. The positions of base station and person are stored in the plan
-    of their storey.
+    The first storey's plan stores the scenario, or the choice of robots. The positions of base station and person are
+    stored in the plan of their storey.
     """
 
     name: str
@@ -89,6 +90,14 @@ class BuildingDraft(Struct, frozen=True, kw_only=True, tag=True):
 AnyDraft: TypeAlias = PlanDraft | BuildingDraft
 
 
+def name_maps(draft: BuildingDraft, name: str) -> dict[str, str]:
+    """The usual file name of each storey's map, for the scenario ``name``."""
+    words = [re.sub(r"[^\w-]", "_", storey.name.lower()) for storey in draft.storeys]
+    if len(set(words)) < len(words):
+        words = [f"{number}_{word}" for number, word in enumerate(words)]
+    return {storey.name: f"{name}.{word}.json" for storey, word in zip(draft.storeys, words, strict=True)}
+
+
 def shown_plan(draft: AnyDraft) -> PlanDraft:
     """The plan that the page shows."""
     return draft.storey.plan if isinstance(draft, BuildingDraft) else draft
@@ -104,6 +113,31 @@ def with_plans(draft: AnyDraft, plans: Sequence[PlanDraft]) -> AnyDraft:
     if isinstance(draft, PlanDraft):
         return plans[0]
     return replace(draft, storeys=tuple(replace(it, plan=plan) for it, plan in zip(draft.storeys, plans, strict=True)))
+
+
+def scenario_of(draft: AnyDraft) -> ScenarioCopy | None:
+    """The user's scenario; None if the editor writes a new one."""
+    return plans_of(draft)[0].scenario
+
+
+def holding(draft: AnyDraft, scenario: ScenarioCopy | None) -> AnyDraft:
+    """Return a draft that has a scenario in place of all choices of its team."""
+    first, *others = map(without_team, plans_of(draft))
+    return with_plans(draft, [replace(first, scenario=scenario), *others])
+
+
+def without_team(plan: PlanDraft) -> PlanDraft:
+    """Return a plan without a scenario, and without the choices for a new one."""
+    return PlanDraft(
+        file=plan.file,
+        levels=plan.levels,
+        level=plan.level,
+        options=plan.options,
+        storey=plan.storey,
+        ruler=plan.ruler,
+        strokes=plan.strokes,
+        names=plan.names,
+    )
 
 
 def showing(draft: AnyDraft, number: int) -> AnyDraft:

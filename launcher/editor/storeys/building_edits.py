@@ -107,6 +107,7 @@ def _edit_plan(draft: BuildingDraft, edit: DraftEdit) -> BuildingDraft:
     if after.floor is not None and after.floor.building is not None:
         raise EditRefused("That is a whole building. Choose the level of this storey.")
     if plan.level != storey.plan.level:
+        plan = replace(plan, scenario=storey.plan.scenario)
         storey = replace(storey, pose=StoreyPose(), pin=None)
     elif storey.pin is not None and before.bounds and after.bounds and plan.ruler != storey.plan.ruler:
         factor = after.bounds[2] / before.bounds[2]

@@ -1,11 +1,11 @@
-"""Makes the contents of the files that hold the draft of a building."""
+"""Makes the maps of a building, and its first scenario."""
 
 from __future__ import annotations
 
 import io
 import math
-import re
 import tempfile
+from collections.abc import Mapping
 from pathlib import Path
 
 from PIL import Image
@@ -13,17 +13,15 @@ from PIL import Image
 from launcher.describe.starter.radios import RADIOS
 from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import EditRefused
-from launcher.editor.draft_files import needs_numbers
 from launcher.editor.reading import read_draft
-from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft
+from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft, name_maps
 from launcher.editor.storeys.building_team import choose_team, kind_in
 from launcher.editor.storeys.laying import stack_draft
 from planning.environment.original_plan import OriginalPlan
-from planning.map_files.names.numbering import with_numbered_rooms
 
 
-def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
-    """Return the contents of the scenario, and of each storey's map and plan. All file names begin with ``name``.
+def make_building_scenario(draft: BuildingDraft, name: str) -> bytes:
+    """Return a new scenario for a draft's choices. The names of its maps begin with ``name``.
 
     Raises:
         EditRefused: storeys and stairs do not fit together, or the team has no room.
@@ -33,12 +31,8 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
     if (scenario := chosen.scenario) is None:
         raise EditRefused(chosen.team.fault)
 
-    words = [re.sub(r"[^\w-]", "_", storey.name.lower()) for storey in draft.storeys]
-    if len(set(words)) < len(words):
-        words = [f"{number}_{word}" for number, word in enumerate(words)]
-    maps = {storey.name: f"{name}.{word}.json" for storey, word in zip(draft.storeys, words, strict=True)}
-    text = write_scenario(
-        maps,
+    return write_scenario(
+        name_maps(draft, name),
         scenario.base.position,
         scenario.agent.start,
         kind_in(draft),
@@ -49,14 +43,20 @@ def make_building_files(draft: BuildingDraft, name: str) -> dict[str, bytes]:
         north_deg=draft.storeys[0].plan.north_deg,
         starts=scenario.robots.starts,
         suggested=all(storey.plan.base is None for storey in draft.storeys),
-    )
+    ).encode()
 
+
+def make_building_maps(draft: BuildingDraft, maps: Mapping[str, str]) -> dict[str, bytes]:
+    """Return the contents of each storey's map and plan, by file name. ``maps`` has each storey's file name.
+
+    Raises:
+        EditRefused: storeys and stairs do not fit together.
+    """
+    floor = stack_draft(draft)
     with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as pictures:
         for storey, drawn in zip(draft.storeys, floor.drawn, strict=True):
-            named = with_numbered_rooms(drawn) if needs_numbers(storey.plan) else drawn
-            named.with_plan(_lay_plan(storey, Path(pictures) / "plan.png")).save(Path(folder) / maps[storey.name])
-        saved = {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
-    return {f"{name}.toml": text.encode()} | saved
+            drawn.with_plan(_lay_plan(storey, Path(pictures) / "plan.png")).save(Path(folder) / maps[storey.name])
+        return {file.name: file.read_bytes() for file in sorted(Path(folder).iterdir())}
 
 
 def _lay_plan(storey: StoreyDraft, file: Path) -> OriginalPlan | None:

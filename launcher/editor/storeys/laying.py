@@ -11,10 +11,11 @@ import numpy as np
 import shapely
 
 from launcher.describe.starter.map_origin import describe_origin
-from launcher.editor.draft import EditRefused, RoomName
+from launcher.editor.draft import EditRefused
+from launcher.editor.editing import floor_of
 from launcher.editor.reading import read_draft
-from launcher.editor.rooms import name_rooms
-from launcher.editor.storeys.building_draft import BuildingDraft, StoreyDraft, StoreyPose
+from launcher.editor.rooms import number_rooms
+from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyDraft, StoreyPose
 from launcher.editor.survey import FloorSurvey, survey_draft
 from planning.arrays import Floats
 from planning.building_limits import MOST_STOREYS
@@ -30,7 +31,12 @@ _NAME: Final = "building"
 def lay_storey(storey: StoreyDraft) -> Environment | None:
     """A storey's map as it would be saved, without its plan; metres, building's frame. None if it has no floor."""
     survey = survey_draft(storey.plan, read_draft(storey.plan))
-    return None if survey is None else _lay(survey, storey.plan.names, storey.pose, storey.name)
+    return None if survey is None else _lay(survey, number_rooms(storey.plan, survey), storey.pose, storey.name)
+
+
+def whole_floor(draft: AnyDraft) -> Environment:
+    """The floor of a plan or of a building. Raises EditRefused if there is none."""
+    return stack_draft(draft) if isinstance(draft, BuildingDraft) else floor_of(draft)
 
 
 def stack_draft(draft: BuildingDraft) -> BuildingFloor:
@@ -56,7 +62,7 @@ _stack = lru_cache(maxsize=4)(stack)
 
 
 @lru_cache(maxsize=2 * MOST_STOREYS)
-def _lay(survey: FloorSurvey, names: tuple[RoomName, ...], pose: StoreyPose, name: str) -> Environment:
+def _lay(survey: FloorSurvey, named: Environment, pose: StoreyPose, name: str) -> Environment:
     floor = survey.floor
 
     def moved(points: Floats) -> Floats:
@@ -68,7 +74,7 @@ def _lay(survey: FloorSurvey, names: tuple[RoomName, ...], pose: StoreyPose, nam
 
     return (
         bounded(floor, floor.unwalled and bounded(floor.unwalled, None))
-        .with_rooms([Room(room.name, moved(room.outline)) for room in name_rooms(survey, names).kept])
+        .with_rooms([Room(room.name, moved(room.outline)) for room in named.rooms])
         .with_doubts([replace(doubt, shape=shapely.transform(doubt.shape, moved)) for doubt in floor.doubts])
         .with_see_through([shapely.transform(area, moved) for area in floor.see_through])
     )

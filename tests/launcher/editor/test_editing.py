@@ -10,17 +10,19 @@ import pytest
 import shapely
 from PIL import Image, ImageDraw
 
-from launcher.describe.scenario_file.scenario import parse_scenario
+from launcher.describe.scenario_file.scenario import Scenario, read_scenario
+from launcher.describe.starter.radios import RADIOS
 from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
-from launcher.editor.draft_files import make_files
 from launcher.editor.draft_view import view_draft
 from launcher.editor.editing import edit_draft, first_draft, floor_of
+from launcher.editor.files_to_save import make_files as make_all_files
 from launcher.editor.messages import (
     AddStroke,
     ChooseReading,
     ChooseRobots,
     NameRoom,
     PlaceSomebody,
+    SaveDraft,
     SetNorth,
     SetScale,
     SettleDoubts,
@@ -31,6 +33,7 @@ from launcher.editor.saving import KnownFiles, SavedFiles
 from launcher.editor.strokes import shape_of
 from planning.environment import Environment
 from planning.environment.named_rooms import room_at
+from tests.launcher.editor.sessions import SAVE, Editor
 from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw
 from tests.planning.map_files.printed_plans import floor_of as printed_floor
 
@@ -41,6 +44,10 @@ DOOR = AddStroke(stroke=Stroke("door", (8.2, 3.0), (8.2, 3.0)))
 
 def opened(file: Path) -> PlanDraft:
     return first_draft(PlanDraft(file=str(file)))
+
+
+def make_files(draft: PlanDraft, name: str, picture: Path) -> dict[str, bytes]:
+    return make_all_files(draft, Path(f"{name}.toml"), picture).contents
 
 
 @pytest.fixture
@@ -159,9 +166,10 @@ def test_a_saved_draft_is_opened_again_with_rooms_and_team(hall: PlanDraft, tmp_
     SavedFiles(tmp_path, KnownFiles()).write(make_files(draft, "site", tmp_path))
     (room,) = Environment.load(tmp_path / "site.json").rooms
     assert room.name == 'The "lab"' and room.polygon.area == pytest.approx(3.94 * 6, abs=0.2)
-    again = opened(tmp_path / "site.json")
-    assert (again.base, again.robot, again.count) == ((2.0, 2.0), "turtlebot4", 3)
-    assert make_files(again, "site", tmp_path) == {file.name: file.read_bytes() for file in tmp_path.glob("site.*")}
+    files = {file.name: file.read_bytes() for file in tmp_path.glob("site.*")}
+    team = Editor(tmp_path, "site.json").do(SaveDraft(name="site")).shown.draft.team
+    assert (team.base, team.robot, team.count) == ((2.0, 2.0), "turtlebot4", 3)
+    assert files == {file.name: file.read_bytes() for file in tmp_path.glob("site.*")}
 
 
 def named(draft: PlanDraft, *positions: tuple[float, float]) -> list[str | None]:
@@ -256,42 +264,41 @@ def test_the_warning_of_a_small_floor_goes_when_its_rooms_have_doors(tmp_path: P
     assert not view_draft(draft, with_team=False).refusal
 
 
+def saved(folder: Path, *edits) -> Scenario:
+    """Open the hall again, and save it after some edits. Every question is answered with yes."""
+    editor = Editor(folder, "hall.json")
+    for edit in edits:
+        if editor.do(edit).work.lines_question:
+            editor.reply("change")
+    editor.do(SAVE)
+    return read_scenario(folder / "hall.toml")
+
+
 def test_a_saved_position_stays_a_suggestion_until_the_user_takes_one(hall: PlanDraft, tmp_path: Path) -> None:
-    def saved(draft: PlanDraft) -> tuple[bool, bool, int]:
-        files = make_files(draft, "saved", tmp_path)
-        SavedFiles(tmp_path, KnownFiles()).write(files)
-        scenario = parse_scenario(files["saved.toml"].decode(), tmp_path / "saved.toml")
+    def state(edit) -> tuple[bool, bool, int]:
+        scenario = saved(tmp_path, edit)
         return scenario.base.is_suggested, scenario.agent.heeds, scenario.robot_count
 
-    assert saved(edit_draft(hall, ChooseRobots(count=2, heeds=True))) == (True, True, 2)
-    again = edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(count=3))
-    assert saved(again) == (True, True, 3)
-    assert saved(edit_draft(again, ChooseRobots(heeds=False))) == (True, False, 3)
-    assert saved(edit_draft(again, TakeAnswer(count=1, base=(6.0, 3.0), start=(9.0, 3.0)))) == (False, True, 1)
+    assert state(ChooseRobots(count=2, heeds=True)) == (True, True, 2)
+    assert state(ChooseRobots(count=3)) == (True, True, 3)
+    assert state(ChooseRobots(heeds=False)) == (True, False, 3)
+    assert state(TakeAnswer(count=1, base=(6.0, 3.0), start=(9.0, 3.0))) == (False, False, 1)
     with pytest.raises(EditRefused, match="outside the floor"):
-        edit_draft(again, TakeAnswer(count=1, base=(20.0, 3.0), start=(9.0, 3.0)))
+        state(TakeAnswer(count=1, base=(20.0, 3.0), start=(9.0, 3.0)))
 
 
 def test_north_is_saved_opened_again_and_taken_back(hall: PlanDraft, tmp_path: Path) -> None:
-    def saved(draft: PlanDraft) -> float | None:
-        for name, content in make_files(draft, "saved", tmp_path / "none.webp").items():
-            (tmp_path / name).write_bytes(content)
-        return parse_scenario((tmp_path / "saved.toml").read_text(), tmp_path / "saved.toml").north_deg
-
-    assert saved(hall) is None
-    assert saved(edit_draft(opened(tmp_path / "saved.json"), SetNorth(north_deg=0.0))) == 0.0
-    assert saved(edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(count=3))) == 0.0
-    assert saved(edit_draft(opened(tmp_path / "saved.json"), SetNorth(north_deg=None))) is None
+    assert saved(tmp_path).north_deg is None
+    assert saved(tmp_path, SetNorth(north_deg=0.0)).north_deg == 0.0
+    assert saved(tmp_path, ChooseRobots(count=3)).north_deg == 0.0
+    assert saved(tmp_path, SetNorth(north_deg=None)).north_deg is None
 
 
 def test_the_radio_is_saved_and_opened_again(hall: PlanDraft, tmp_path: Path) -> None:
-    def saved(draft: PlanDraft):
-        for name, content in make_files(draft, "saved", tmp_path / "none.webp").items():
-            (tmp_path / name).write_bytes(content)
-        radio = parse_scenario((tmp_path / "saved.toml").read_text(), tmp_path / "saved.toml").radio
-        return radio.links, radio.frequency_ghz
-
-    assert saved(edit_draft(hall, ChooseRobots(radio="5ghz"))) == ("radio", 5.2)
-    again = edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(count=3))
-    assert saved(again) == ("radio", 5.2)
-    assert saved(edit_draft(opened(tmp_path / "saved.json"), ChooseRobots(radio="sight"))) == ("sight", 2.4)
+    for edit, name in (
+        (ChooseRobots(radio="5ghz"), "5ghz"),
+        (ChooseRobots(count=3), "5ghz"),
+        (ChooseRobots(radio="2.4ghz"), "2.4ghz"),
+        (ChooseRobots(radio="sight"), "sight"),
+    ):
+        assert saved(tmp_path, edit).radio == RADIOS[name].table

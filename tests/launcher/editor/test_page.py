@@ -19,6 +19,8 @@ from playwright.sync_api import Page, expect
 
 from launcher.describe.scenario_file.preparation import prepare
 from planning.environment import Environment
+from tests.launcher.editor.sessions import hall
+from tests.launcher.editor.written_scenarios import LAB
 from tests.launcher.watch.console.page.conftest import PATIENCE_MS, browser, page  # noqa: F401
 from tests.places import ROOT
 from tests.planning.map_files.printed_plans import SHEET_M, Style, doubtful, draw, floor_of
@@ -332,12 +334,12 @@ def test_no_work_is_lost_and_each_step_says_whether_it_is_saved(page: Page, tmp_
         page.keyboard.type(f"{name}\n")
         shows("#rooms", name)
 
-    hall = {"name": "hall.json", "mimeType": "text/plain", "buffer": b'{"outer": [[0, 0], [12, 0], [12, 6], [0, 6]]}'}
+    dropped = {"name": "hall.json", "mimeType": "text/plain", "buffer": hall()}
     with running(tmp_path) as command:
         assert command.stdout is not None
         page.goto(command.stdout.readline().split()[-1])
         shows("#title", "Choose the plan")
-        page.set_input_files("#files", hall)
+        page.set_input_files("#files", dropped)
         shows("#state", "No changes yet")
         at = find_sheet(page, 12.0)
         name_room((10, 3), "Shop")
@@ -386,3 +388,56 @@ def test_no_work_is_lost_and_each_step_says_whether_it_is_saved(page: Page, tmp_
         expect(page.locator("button[data-tool=clear]")).to_be_in_viewport(ratio=1)
         command.send_signal(signal.SIGINT)
         assert command.communicate()[0].endswith("go on with: sightline new hall.draft\n")
+
+
+@pytest.mark.long
+def test_the_page_asks_before_it_changes_a_line_of_the_user(page: Page, tmp_path: Path) -> None:  # noqa: F811
+    def shows(selector: str, text: str) -> None:
+        expect(page.locator(selector)).to_contain_text(text, timeout=2 * PATIENCE_MS)
+        expect(page.locator("#busy")).to_be_hidden(timeout=PATIENCE_MS)
+
+    file = tmp_path / "hall.toml"
+    written = LAB.replace("with the laser", MARKUP).encode()
+    file.write_bytes(written.replace(b"speed_m_s", b"sped_m_s"))
+    (tmp_path / "hall.json").write_bytes(hall())
+    with running(tmp_path, "hall.json") as command:
+        assert command.stdout is not None
+        page.goto(command.stdout.readline().split()[-1])
+        shows("#scenario-fault", "unknown key 'sped_m_s'")
+        at = find_sheet(page, 12.0)
+        file.write_bytes(written)
+        expect(page.locator("#scenario-fault")).to_be_hidden()
+
+        page.click("#steps >> text=Rooms")
+        page.mouse.click(*at(9, 4))
+        page.keyboard.type("Shop")
+        page.click("#save-now", delay=200)  # the name is sent while the button is down
+        shows("#state", "Saved as hall.")
+        assert [room.name for room in Environment.load(tmp_path / "hall.json").rooms] == ["Shop"]
+
+        page.click("#steps >> text=Robots")
+        shows("#kinds [aria-pressed=true]", "0.9 m/s")
+        page.fill("#count", "3")
+        page.keyboard.press("Enter")
+        shows("#old-lines", MARKUP)
+        page.keyboard.press("Escape")
+        expect(page.locator("#question")).to_be_hidden()
+        expect(page.locator("#count")).to_have_value("2")
+
+        page.click("#radios >> text=at 5 GHz")
+        shows("#old-lines", "wall_db = 15.5")
+        page.reload()
+        page.click("#keep-lines")
+        shows("#radios [aria-pressed=true]", "5.2 GHz, and 15.5 dB")
+        page.click("#undo")
+        shows("#state", "Saved as hall.")
+
+        page.click("#steps >> text=Floor")
+        page.click("button[data-tool=block]")
+        page.mouse.click(*at(6.5, 4.5))
+        page.mouse.click(*at(7.5, 5.5))
+        shows("#scenario-fault", "routers.shelf.position [7, 5] is inside a wall")
+        page.click("#save-now")
+        shows("#replace", "Save anyway")
+        assert page.locator("img").count() == 0
+    assert file.read_bytes() == written

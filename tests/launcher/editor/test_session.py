@@ -2,103 +2,34 @@
 
 from __future__ import annotations
 
-import asyncio
+import base64
 import json
-import tempfile
 import tomllib
-from pathlib import Path
 
-import msgspec
 import pytest
 
-from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
+from launcher.editor.draft import EditRefused, Stroke
 from launcher.editor.draft_store import find_drafts
 from launcher.editor.messages import (
     AddLift,
     AddStairs,
     AddStroke,
-    BeginUpload,
     ChooseReading,
     ChooseRobots,
-    DraftFrame,
-    NameRoom,
     NameStorey,
     PlainRequest,
     RemoveStairs,
+    RemoveStorey,
     SaveDraft,
     SetNorth,
     ShowStorey,
-    UploadPiece,
 )
 from launcher.editor.reading import _read
-from launcher.editor.session import EditorSession
-from launcher.editor.tasks import WorkerResult, WorkerTask
-from launcher.editor.worker import carry_out
 from planning.environment import Environment
+from tests.launcher.editor.sessions import REDO, SAVE, UNDO, Editor, append, hall, name
 from tests.planning.map_files.storeys.geojson_buildings import corridor, write
 
-UNDO = PlainRequest(what="undo")
-REDO = PlainRequest(what="redo")
-SAVE = SaveDraft(name="hall")
 BY_HAND = '\n# in the corner\n[routers.r1]\nposition = [11, 5]\n\n[[faults]]\nkind = "kill"\nat_s = 5\nwho = "robot1"\n'
-
-
-def hall(length_m=12):
-    return json.dumps({"outer": [[0, 0], [length_m, 0], [length_m, 6], [0, 6]]}).encode()
-
-
-def name(text, position=(2.0, 2.0)):
-    return NameRoom(room=RoomName(position, text))
-
-
-class Editor(EditorSession):
-    """A session that does the worker's tasks in this process."""
-
-    def __init__(self, folder, file="", *, stored=None):
-        self.frames = []
-        scratch = Path(tempfile.mkdtemp(dir=folder.parent))
-        super().__init__(PlanDraft(file=file and str(folder / file)), folder, scratch, self.frames.append)
-        if stored:
-            self.recover(stored)
-        asyncio.run(self.begin())
-
-    async def _started_worker(self):
-        pass
-
-    async def _ask(self, task):
-        result = carry_out(msgspec.json.decode(msgspec.json.encode(task), type=WorkerTask), self._scratch)
-        return msgspec.json.decode(msgspec.json.encode(result), type=WorkerResult)
-
-    def do(self, *requests):
-        for request in requests:
-            asyncio.run(self.take(request))
-        return self
-
-    def drop(self, file, content, what="open"):
-        return self.do(
-            BeginUpload(files=[(file, len(content))]), UploadPiece(file=0, content=content), PlainRequest(what=what)
-        )
-
-    def question(self, save=SAVE):
-        """Ask to save. The editor has to refuse, and to leave the folder as it is."""
-        before = {file: file.read_bytes() for file in self._folder.iterdir() if file.is_file()}
-        with pytest.raises(EditRefused, match="Nothing was saved"):
-            self.do(save)
-        assert before == {file: file.read_bytes() for file in self._folder.iterdir() if file.is_file()}
-        assert not self.work.saving.saved
-        return self.work.question
-
-    def replace(self):
-        return self.do(SaveDraft(name="hall", replaces=self.work.in_the_way))
-
-    @property
-    def told(self):
-        frame = [one for one in self.frames if isinstance(one, DraftFrame)][-1]
-        return frame.note, frame.step
-
-    @property
-    def rooms(self):
-        return [room.name for room in self.shown.draft.rooms]
 
 
 @pytest.fixture
@@ -116,19 +47,50 @@ def scenario(folder, stem="hall"):
     return tomllib.loads((folder / f"{stem}.toml").read_text())
 
 
-def append(file, text):
-    file.write_text(file.read_text() + text)
-
-
-@pytest.mark.parametrize(("file", "content"), [("hall.json", hall(20)), ("hall.toml", b"something else")])
-def test_a_file_that_was_replaced_on_disk_brings_a_question_and_is_written_again(saved, folder, file, content):
-    written = (folder / file).read_bytes()
-    (folder / file).write_bytes(content)
-    question = saved.question()
-    assert question.startswith(f"{file} has been changed outside the editor.")
-    assert ("would be lost" in question) == (file == "hall.toml")
+def test_a_map_that_was_replaced_on_disk_brings_a_question_and_is_written_again(saved, folder):
+    written = (folder / "hall.json").read_bytes()
+    (folder / "hall.json").write_bytes(hall(20))
+    assert saved.question().startswith("hall.json has been changed outside the editor.")
     assert saved.replace().work.saving.saved == ("hall.toml", "hall.json")
-    assert (folder / file).read_bytes() == written
+    assert (folder / "hall.json").read_bytes() == written
+
+
+def test_a_scenario_that_gets_a_typo_is_named_and_cannot_be_replaced(saved, folder):
+    sound = (folder / "hall.toml").read_text()
+    append(folder / "hall.toml", "max_lnk_m = 20\n")
+    assert "unknown key 'max_lnk_m'" in saved.look().do(ChooseRobots(count=3)).work.saving.ignored
+    with pytest.raises(EditRefused, match="max_lnk_m"):
+        saved.do(SaveDraft(name="hall", replaces=("hall.toml",)))
+
+    (folder / "hall.toml").write_text(sound + "max_link_m = 20\n")
+    assert not saved.look().do(SAVE).work.saving.ignored
+    assert (folder / "hall.toml").read_text() == sound.replace("count = 2", "count = 3") + "max_link_m = 20\n"
+
+
+@pytest.mark.parametrize("reopened", [False, True])
+def test_what_the_disk_loses_is_in_the_draft(saved, folder, reopened):
+    editor = Editor(folder, "hall.json") if reopened else saved
+    (folder / "hall.json").unlink()
+    assert editor.look().work.saving.changed == ("hall.json",)
+    assert Editor(folder, stored=folder / "hall.draft").rooms == ["Hall"]
+
+
+def test_a_floor_whose_files_another_floor_has_replaced_is_in_the_draft_after_undo(saved, folder):
+    saved.drop("hall.json", hall(20)).question()
+    saved.replace().do(UNDO)
+    assert Editor(folder, stored=folder / "hall.draft").rooms == ["Hall"]
+
+
+def test_two_editors_on_one_draft_keep_the_work_of_both(saved, folder):
+    saved.do(name("Lobby"))
+    first, second = (Editor(folder, stored=folder / "hall.draft") for _ in range(2))
+    first.do(name("First"))
+    second.do(name("Second"))
+    assert {Editor(folder, stored=path).rooms[0] for path in find_drafts(folder)} == {"First", "Second"}
+
+    first.do(SAVE)
+    assert "hall.json has been changed" in second.question()
+    assert [Editor(folder, stored=path).rooms for path in find_drafts(folder)] == [["Second"]]
 
 
 def test_a_removed_file_is_written_again(saved, folder):
@@ -154,16 +116,18 @@ def test_keys_that_are_added_while_the_editor_is_open_are_kept(saved, folder):
     edited = (folder / "hall.toml").read_text()
     saved.do(name("Lobby"), SAVE, ChooseRobots(count=3))
     append(folder / "hall.toml", "# later\n")
-    assert "keeps its other keys" in saved.question()
-    saved.replace()
+    saved.do(SAVE)
     assert (folder / "hall.toml").read_text() == edited.replace("count = 2", "count = 3") + "# later\n"
 
 
-def test_a_choice_that_was_changed_on_disk_brings_a_question(saved, folder):
+def test_a_key_that_was_changed_on_disk_is_shown_and_outlasts_undo(saved, folder):
+    saved.do(SetNorth(north_deg=90.0), SAVE)
     (folder / "hall.toml").write_text((folder / "hall.toml").read_text().replace("count = 2", "count = 5"))
-    assert "hall.toml has been changed" in saved.question()
-    saved.replace()
-    assert scenario(folder)["robots"]["count"] == 2
+    assert saved.look().shown.draft.team.count == 5
+    assert saved.work.saving.saved
+
+    saved.do(UNDO, SAVE)
+    assert (scenario(folder)["robots"]["count"], scenario(folder).get("north_deg")) == (5, None)
 
 
 def test_a_team_without_robots_stays_one(saved, folder):
@@ -213,8 +177,7 @@ def test_an_unsaved_draft_is_recovered_with_its_dropped_plan_and_its_files(saved
 
     again = Editor(folder, stored=folder / "hall.draft")
     assert (again.rooms, again.work.saving.is_edited) == (["Lobby"], True)
-    assert again.question().startswith("hall.toml has been changed")
-    again.replace()
+    again.do(SAVE)
     assert scenario(folder).keys() >= {"north_deg", "routers"}
     assert find_drafts(folder) == []
 
@@ -226,6 +189,20 @@ def test_a_plan_that_is_dropped_on_an_unsaved_draft_leaves_that_draft_stored(fol
     assert {Editor(folder, stored=path).rooms[0] for path in find_drafts(folder)} == {"First", "Second"}
     assert editor.do(UNDO, UNDO).rooms == ["First"]
     assert find_drafts(folder) == [folder / "hall.draft"]
+
+
+def test_an_old_draft_whose_scenario_is_now_refused_opens_and_leaves_that_scenario_alone(saved, folder):
+    saved.do(name("Lobby"), ChooseRobots(count=3))
+    stored = json.loads((folder / "hall.draft" / "draft.json").read_text())
+    del stored["version"]
+    stored["known"]["scenario"]["content"] = base64.b64encode(b"refused = true").decode()
+    (folder / "hall.draft" / "draft.json").write_text(json.dumps(stored))
+
+    again = Editor(folder, stored=folder / "hall.draft")
+    assert again.rooms == ["Lobby"] and "another name" in again.told[0]
+    assert again.question() == "hall.toml is there already."
+    again.do(SaveDraft(name="other"))
+    assert scenario(folder, "other")["robots"]["count"] == 3
 
 
 def test_a_damaged_draft_is_refused_in_a_sentence(folder):
@@ -259,7 +236,9 @@ def test_a_folder_that_cannot_be_written_is_told_and_the_draft_is_saved_later(fo
 def test_a_building_keeps_what_was_added_by_hand(saved, folder):
     append(folder / "hall.toml", BY_HAND)
     stairs = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0)), width_m=1.2)
-    Editor(folder, "hall.json").drop("upper.json", hall(), "add").do(stairs, ChooseRobots(radio="2.4ghz"), SAVE)
+    editor = Editor(folder, "hall.json").drop("upper.json", hall(), "add")
+    assert editor.work.lines_question.old == ('map = "hall.json"',)
+    editor.reply("change").do(stairs, ChooseRobots(radio="2.4ghz")).reply("change").do(SAVE)
     assert scenario(folder).keys() >= {"storeys", "stairs", "routers", "faults"}
     assert scenario(folder)["agent"]["barometer"]
 
@@ -273,11 +252,18 @@ def test_a_building_keeps_what_was_added_by_hand(saved, folder):
     assert scenario(folder)["routers"]["r1"]["position"] == [11, 5, "loft"]
     assert scenario(folder)["storeys"] == {
         "ground": {"map": "hall.ground.json", "elevation_m": 0},
-        "loft": {"map": "hall.loft.json", "elevation_m": 3},
+        "loft": {"map": "hall.first.json", "elevation_m": 3},
     }
     assert "# taped" in file.read_text() and len(scenario(folder)["lifts"]) == 1
 
     assert again.do(ShowStorey(number=0)).work.saving.saved
     assert again.do(UNDO).shown.draft.building.shown == 1
-    again.do(REDO, RemoveStairs(number=0), SAVE)
+    again.do(REDO, RemoveStairs(number=0))
+    assert "width_m = 1.2  # taped" in again.work.lines_question.old
+    again.reply("change").do(SAVE)
     assert "stairs" not in scenario(folder)
+
+    again.do(RemoveStorey())
+    assert "[routers.r1]" in again.work.lines_question.old
+    again.reply("change").do(SAVE)
+    assert scenario(folder).keys() & {"map", "storeys", "lifts", "routers", "faults"} == {"map", "faults"}

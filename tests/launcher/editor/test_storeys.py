@@ -14,6 +14,7 @@ from PIL import Image
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.starter.first_scenario import open_scenario
 from launcher.editor.draft import EditRefused, PlanDraft, RoomName, Stroke
+from launcher.editor.files_to_save import make_files
 from launcher.editor.messages import (
     AddLift,
     AddStairs,
@@ -33,7 +34,6 @@ from launcher.editor.messages import (
 )
 from launcher.editor.storeys.building_draft import BuildingDraft
 from launcher.editor.storeys.building_edits import edit_any
-from launcher.editor.storeys.building_files import make_building_files
 from launcher.editor.storeys.building_view import view_building
 from launcher.editor.storeys.laying import lay_storey, stack_draft
 from launcher.editor.storeys.opening import open_file
@@ -41,6 +41,10 @@ from launcher.simulate.sizing.bases import may_try_others
 from tests.planning.map_files.storeys.geojson_buildings import corridor, steps, towers, write
 
 STAIRS = AddStairs(storeys=(0, 1), path=((4.0, 1.0), (8.0, 1.0)), width_m=1.2)
+
+
+def make_building_files(draft, name):
+    return make_files(draft, Path(f"{name}.toml"), Path()).contents
 
 
 def edited(draft, *edits):

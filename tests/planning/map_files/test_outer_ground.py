@@ -4,6 +4,7 @@ import re
 
 import numpy as np
 import pytest
+import shapely
 
 from planning.environment import Environment
 from planning.map_files.text_file import UnreadableMap
@@ -76,7 +77,7 @@ def draw_openings(folder, *widths):
 def test_gaps_in_the_outer_wall_are_closed_and_doubted(tmp_path):
     file = draw_openings(tmp_path, 5, 5)
     for floor in (Environment.load(file), Environment.load(file, containing=(3.0, 15.0))):
-        assert floor.area == pytest.approx(40.0, abs=0.3)
+        assert floor.polygon.hausdorff_distance(shapely.box(-1, 13, 7, 18)) <= 0.2  # the tolerance of an outline
         assert [(*doubt.position, doubt.size) for doubt in floor.doubts] == [
             pytest.approx((x, 18.1, 0.5), abs=0.15) for x in (0.25, 2.25)
         ]
