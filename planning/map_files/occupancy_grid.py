@@ -226,8 +226,8 @@ def _close_gaps(
 
     doubts = []
     for cells in find_gaps(inside.cells, outside):
-        middles = shapely.multipoints(grid.to_map(cells + 0.5))
-        width_m = 2 * shapely.minimum_bounding_radius(middles) + grid.resolution_m
+        middles = shapely.MultiPoint((grid.to_map(cells) + grid.to_map(cells + 1)) / 2)
+        width_m = 2 * float(shapely.minimum_bounding_radius(middles)) + grid.resolution_m
         doubts.append(PlanDoubt("gap", middles.convex_hull.buffer(2 * grid.resolution_m, quad_segs=2), width_m))
     grid.assumptions.append(
         f"left out: {_area_m2(grid, outside):,.0f} m² around the building, to which only gaps in its walls lead; "

@@ -16,6 +16,7 @@ from launcher.editor.scenario.proposal import ConsentNeeded, compare_lines
 from launcher.editor.scenario.scenario_edits import edit_with_scenario, place, with_scenario
 from launcher.editor.scenario.scenario_reading import find_fault, parse_copy, text_of, with_text
 from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyPose, plans_of, scenario_of, showing
+from protocol.messages import Point
 
 
 def with_options(draft: AnyDraft, options: PlanDraft) -> AnyDraft:
@@ -44,11 +45,11 @@ def migrate_draft(draft: AnyDraft, copy: ScenarioCopy) -> AnyDraft:
     unasked, _ = compare_lines(text_of(copy), text)
     migrated = with_scenario(showing(draft, 0), replace(with_text(copy, text), unasked=unasked))
 
-    stated = {position.kind: position for position in reversed(list_positions(text))}
+    stated: dict[str, Point] = {position.kind: position.point for position in reversed(list_positions(text))}
     frames = [(storey.plan, storey.pose, storey.name) for storey in storeys] or [(choices, StoreyPose(), "")]
     for plan, pose, storey in frames:
         for who, point in (("base", plan.base), ("start", plan.start)):
-            if point and spell_position(pose.to_building(point)) != spell_position(stated[who].point):
+            if point and spell_position(pose.to_building(point)) != spell_position(stated[who]):
                 migrated = place(migrated, who, pose.to_building(point), storey or None)
 
     heeds = choices.heeds or (None if KINDS[choices.robot or GENERIC.name].is_slow else False)

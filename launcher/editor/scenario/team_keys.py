@@ -57,7 +57,7 @@ def choose_kind(text: TomlText, scenario: Scenario, kind: OfferedKind) -> Propos
 def _find_contradictions(stated: dict[str, Any], kind: OfferedKind) -> list[str]:
     """The keys of ``[robots]`` that describe another robot than one of this kind."""
     model = with_profile({"profile": kind.name})
-    keys = [key for key in _ABILITIES if key in stated and key in model and stated[key] > model[key]]
+    keys: list[str] = [key for key in _ABILITIES if key in stated and key in model and stated[key] > model[key]]
     if stated.get("radius_m", kind.radius_m) < kind.radius_m:
         keys.append("radius_m")
     if "footprint" in stated:
