@@ -34,6 +34,10 @@ DOOR = {
 }
 """The same with a door of 0.9 m in the western corridor."""
 
+NARROW = {"outer": [[0, 0], [16, 0], [16, 15], [0, 15]], "holes": [[[1.3, 2.5], [1.3, 9.5], [13.5, 9.5], [13.5, 2.5]]]}
+"""A ring whose western corridor has 1.3 m, so that a Jackal in its middle leaves no room for another. The north is a
+hall, because a Jackal does not get past a standing person with a tag in a corridor."""
+
 STRIKES_S = 5.0
 STANDS = '[agent]\nstart = [7.0, 11.0]\nbehaviour = "script"\ngoals = [[7.0, 11.0]]\nannounces = false\n'
 CHAIN = [[1.2, 1.2], [1.2, 10.8], [5.5, 10.8]]
@@ -157,6 +161,15 @@ CASES |= {
     for count, profile in ((2, "turtlebot4"), (3, "turtlebot4"), (2, "jackal"), (4, "jackal"))
     for name, faults in FAULTS_BY_RADIO.items()
 } | {"2_turtlebot3_dies": by_radio("turtlebot3", 2, KILL)}
+
+# The wreck closes the only short way to the base station, so the others get the time to go round the ring:
+# 25 m at the 1 m/s that a Jackal averages while it is cut off.
+CASES["3_jackal_wreck"] = by_radio("jackal", 3, fault("stuck", "robot1", -STRIKES_S) + KILL)._replace(
+    within_s=CASES["dies"].within_s + 25.0,
+    floor=NARROW,
+    persons=STANDS.replace("7.0, 11.0", "7.0, 14.0"),
+    chain=[[0.65, 2.4], [0.65, 10.8], [4.0, 10.8]],
+)
 
 
 class Outcome(NamedTuple):

@@ -67,3 +67,14 @@ def test_a_spare_stays_far_enough_from_a_standing_tag_to_turn_round_and_close_a_
     assert not failures
     assert 0.0 < healed_s <= CASES["2_jackal_dies"].within_s
     assert math.dist(spare.position_at(STRIKES_S + 1.0), (1.2, 11.0)) > 2.2
+
+
+@pytest.mark.long
+@pytest.mark.further
+def test_the_chain_forms_round_the_ring_if_a_wreck_closes_the_corner():
+    healed_s, failures, trace = simulate_case("3_jackal_wreck")
+    ends = {trail.peer: trail.positions[-1] for trail in trace.trails}
+    assert not failures
+    assert 0.0 < healed_s <= CASES["3_jackal_wreck"].within_s
+    assert math.dist(ends["robot1"], (0.65, 2.4)) < 0.1, "the wreck lies in the corner"
+    assert max(ends["robot2"][0], ends["robot3"][0]) > 13.5, "a robot relays in the eastern corridor"
