@@ -36,6 +36,9 @@ MENDING_LIMIT_S: Final = 20.0
 MENDING_LIMIT_M: Final = 30.0
 """The time limit for mending also includes the time in which the slowest robot drives this distance."""
 
+NEARLY_MENDED_FACTOR: Final = 2.0
+"""Factor on that time limit while the rest of the repair is a shorter drive than the way back, as round a ring."""
+
 WINDING: Final = 2.0
 """Factor for detours. A returning robot is late after ``WINDING * travel time + SPARE_S``."""
 
@@ -90,7 +93,7 @@ class Ladder:
 
         # Robots without a path home keep mending.
         has_path_home = bool(self._list_able(()))
-        is_hopeless = has_path_home and self._is_hopeless(mending)
+        is_hopeless = has_path_home and self._is_hopeless(rung, mending)
         has_failed = self._now_s >= rung.until_s
         if rung.state in MENDING_RUNGS:
             has_failed = is_hopeless or (has_failed and has_path_home)
@@ -176,18 +179,27 @@ class Ladder:
             return False
         return self._stops.drive_m(rung.robot, rung.goal) <= AT_GOAL_M
 
-    def _is_hopeless(self, mending: Mending | None) -> bool:
+    def _is_hopeless(self, rung: Progress, mending: Mending | None) -> bool:
         """Whether mending has taken too long, or by radio is a longer drive than going home."""
         team = self._team
         limit_s = MENDING_LIMIT_S + MENDING_LIMIT_M / team.least_robot_speed_m_s
+        left_m = self._measure_left_m(mending)
+        if rung.state in MENDING_RUNGS and 0.0 < left_m < self._measure_back_m():
+            limit_s *= NEARLY_MENDED_FACTOR
+
         homes_m = sum(self._stops.drive_m(name, team.base_position) for name in self._robots)
-        is_detour = self._request.links.radio is not None and self._measure_left_m(mending) > homes_m
+        is_detour = self._request.links.radio is not None and left_m > homes_m
         return is_detour or self._now_s >= self._request.unheard[team.base].heard_s + limit_s
 
     def _measure_left_m(self, mending: Mending | None) -> float:
         """The distance that the robots have yet to drive to the mender's goals."""
         goals = {} if mending is None else mending.goals
         return sum(self._stops.drive_m(name, one.position) for name, one in goals.items() if not one.is_spare)
+
+    def _measure_back_m(self) -> float:
+        """The distance that the robots would have to drive back to their last good positions."""
+        places = self._request.margins.good_places
+        return sum(self._stops.drive_m(name, places[name]) for name in self._robots if name in places)
 
     def _list_able(self, late: tuple[str, ...]) -> list[str]:
         """The robots that have a path home and are not ``late``, the nearest first."""
