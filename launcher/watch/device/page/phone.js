@@ -49,6 +49,7 @@ class Phone {
   /** When the advice came, by two clocks. One clock stops while a phone sleeps, and the other clock can be set. */
   advised = { steady_ms: 0, wall_ms: 0 };
   heard_ms = performance.now();
+  wasAdvised = false;
   ended = "";
 
   begin() {
@@ -93,6 +94,7 @@ class Phone {
     if (frame.kind === "messages") {
       const body = frame.messages[0]?.body;
       this.advice = body?.kind === "advice" ? body : null;
+      this.wasAdvised ||= Boolean(this.advice);
       this.advised = { steady_ms: performance.now(), wall_ms: Date.now() };
       if (this.advice && this.advice.agent !== "agent") showOwner(this.advice.agent);
     }
@@ -120,8 +122,8 @@ class Phone {
       talks,
       Boolean(progress),
     );
-    // Without advice the radio is silent, and its last signal is out of date.
-    showMeter(advice ? this.signal : null, this.talk.capacity?.route.length === 0);
+    const hasFallenSilent = this.wasAdvised && !advice; // the radio's last signal is out of date then
+    showMeter(hasFallenSilent ? null : this.signal, this.talk.capacity?.route.length === 0);
     this.leaving.show(advice);
     this.checks.show();
     this.talk.show();
