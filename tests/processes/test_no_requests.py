@@ -15,7 +15,7 @@ from tests.processes.live_run import ROOMS, SCENARIO
 
 # One process imports everything, and a fork of it runs each command.
 COMMANDS = """
-import contextlib, os, sys
+import contextlib, os, subprocess, sys
 from pathlib import Path
 from agents.peer.runtime import import_all
 from launcher.cli import app
@@ -23,10 +23,9 @@ from launcher.review.judging.storage import recordings
 import launcher.run.live.run, launcher.review.pages.run_page
 
 def view():
-    recordings._VIEWER_HUNG_S = 4.0  # long enough for a viewer to start and to report that
-    with contextlib.suppress(recordings.RecordingFault):  # also raised without a renderer
-        with recordings._HeadlessViewer(Path("simulated.rrd")) as viewer:
-            viewer.ask(lambda _: 1 / 0)
+    # Without a renderer the viewer ends at once. With one, it has reported its start within this time.
+    with recordings._HeadlessViewer(Path("simulated.rrd")) as viewer, contextlib.suppress(subprocess.TimeoutExpired):
+        viewer._process.wait(4.0)
 
 def review():
     Path("runs/latest/metrics.json").unlink()  # so that the review merges

@@ -26,6 +26,7 @@ from typer.testing import CliRunner
 from launcher.cli import app
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.review import read_records
+from launcher.review.judging.breaks.break_rules import RELIEVE_HOST
 from launcher.review.judging.storage.recordings import merge
 from launcher.watch.console.recorded_film import RecordedFilm
 from tests.promises.commits import FOLDERS, RUNS
@@ -203,6 +204,8 @@ def test_a_review_finds_the_stored_figures_and_writes_the_report(name: str, run:
         driving["waiting"][limit], driving["resting"] = waiting, resting
     _correct(stored, _rounded(json.dumps(CORRECTED.get(name, {}))))
     _correct(stored, REDATED.get(name, {}))
+    if name == "e0890404":  # the base station's process had only stalled, and that commit blamed its power
+        stored["chain_breaks"][0]["diagnosis"]["remedy"] = RELIEVE_HOST
     assert without_news(_rounded(done.stdout), stored) == stored
 
     report = (tmp_path / "report.html").read_text(encoding="utf-8")

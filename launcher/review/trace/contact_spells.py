@@ -104,7 +104,7 @@ def _date_back(pieces: list[ContactSpell], stopped_s: float) -> list[ContactSpel
 
 def _overwrite(pieces: list[ContactSpell], spell: ContactSpell) -> list[ContactSpell]:
     """Give the state of a spell to the time that it shares with some consecutive pieces."""
-    parts = []
+    parts: list[ContactSpell] = []
     for piece in pieces:
         from_s, until_s = np.clip((spell.from_s, spell.until_s), piece.from_s, piece.until_s).tolist()
         within = ContactSpell(from_s, until_s, spell.state)

@@ -105,13 +105,17 @@ def _join_pieces(breaks: list[Break]) -> list[Break]:
 
 def _is_relapse(earlier: Break, later: Break) -> bool:
     """Whether two breaks are pieces of the fading of one link. The truth decides where both have it."""
-    ends_s = max(piece.at_s + piece.lasted_s for piece in (*earlier.measured_pieces, *earlier.true))
-    begins_s = min(piece.at_s for piece in (*later.measured_pieces, *later.true))
+    ends_s = max(piece.at_s + piece.lasted_s for piece in _list_all_pieces(earlier))
+    begins_s = min(piece.at_s for piece in _list_all_pieces(later))
     if begins_s - ends_s >= FLICKER_S or earlier.shown.fault or later.shown.fault:
         return False
 
     before, after = (earlier.true[-1], later.true[0]) if earlier.true and later.true else (earlier.shown, later.shown)
     return before.link == after.link and _has_faded(before) and _has_faded(after)
+
+
+def _list_all_pieces(contact_break: Break) -> list[MeasuredBreak | ChainBreak]:
+    return [*contact_break.measured_pieces, *contact_break.true]
 
 
 def _has_faded(piece: MeasuredBreak | ChainBreak) -> bool:

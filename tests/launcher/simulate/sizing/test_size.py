@@ -23,6 +23,7 @@ from typer.testing import CliRunner, Result
 
 import maps
 from launcher.cli import app
+from launcher.commands.size import _progress_bar
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.starter.first_scenario import OpenedScenario, open_scenario
 from launcher.describe.starter.radios import RADIOS
@@ -332,3 +333,9 @@ def test_a_machine_that_finishes_no_tour_reports_the_part_that_it_has_simulated(
     (part,) = answer.unfinished
     assert (answer.kind, answer.teams, answer.ended_by) == ("rough", (), "time") and 0.0 < part.done < 0.5
     assert "In a first simulation, 2 robots kept contact 100 % of the time in the first" in answer.headline
+
+
+def test_a_pipe_gets_the_progress_in_lines(capsys: pytest.CaptureFixture[str]) -> None:
+    with _progress_bar() as show:
+        show(SimpleNamespace(teams=(), tours=(), robots=2, progress=0.25))
+    assert capsys.readouterr().err.strip() == "25 %  Simulating the first tours ..."
