@@ -108,6 +108,8 @@ class Mover:
     """Whether the mover has really left the position where it was found. For that, it must have been more than twice
     :data:`STEP_M` away, with no other hit remaining at that position. Furniture can seem to move when successive scans
     hit different parts of it, but then hits do remain."""
+    fitted_s: dict[str, float] = field(default_factory=dict)
+    """Person → the time of the last scan in which the mover agreed with that person's ranges."""
     is_person: bool = False
     """Whether the mover has been identified as a person whom the team follows."""
 

@@ -134,10 +134,13 @@ class ScannedPerson:
         """Whether the person may be behind a corner, although a mover fits them.
 
         A range that needs sight proves that the person is in sight. A worn tag also answers through walls, so its
-        wearer may be another body that was seen together with this mover, and has vanished.
+        wearer may be another body that was seen together with this mover, and has vanished. The mover may also be
+        another person whose ranges it fits.
         """
         if not self._has_tag:
             return not self._estimate.sees(now_s)
+        if any(name != self._person.name and now_s < fitted_s + SURE_S for name, fitted_s in mover.fitted_s.items()):
+            return True
         return mover.found_s < self._vanished_s and now_s < self._vanished_s + DOUBT_S
 
     def if_mistaken(self, mover: Mover, scans: ScanView, unshown: Floats, position: Point) -> Floats:
@@ -251,6 +254,8 @@ class ScannedPerson:
     def _note_candidates(self, fitting: list[Mover], scans: ScanView, time_s: float) -> None:
         """Take the movers that fit the person in the scan of a time."""
         missing = [mover for mover in self._candidates if mover.seen_s < time_s and mover not in fitting]
+        for mover in fitting:
+            mover.fitted_s[self._person.name] = time_s
         self._candidates = fitting + [mover for mover in missing if mover in scans.movers]
         self._vanished_s = max([self._vanished_s, *(mover.seen_s for mover in missing if mover not in scans.movers)])
 

@@ -1,8 +1,8 @@
 """Remembers the corners behind which a robot's scans have lost a walker, because that walker may come straight back.
 
-The rule asks nobody's name. It holds for a followed person and for a passer-by alike, and no range lifts it. A body
-that comes into sight does not lift it either, because two people can swap places. The memory of a corner ends when the
-robot has seen round that corner, or when the walker can have left (:mod:`agents.robot.perception.hidden_person`).
+The rule asks nobody's name. It holds for a followed person and for a passer-by alike, and no range lifts it. Another
+body that comes into sight does not lift it either, because two people can swap places. The memory of a corner ends when
+the robot has seen round that corner, or when the walker can have left (:mod:`agents.robot.perception.hidden_person`).
 
 Furniture can seem to walk in real scans. So a body counts only if it has moved as people do, and vanishes at the edge
 of a corner's *shadow*: the floor that the corner hides. Positions are metres in the map frame.
@@ -11,8 +11,9 @@ of a corner's *shadow*: the floor that the corner hides. Positions are metres in
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
-from typing import Final
+from collections import deque
+from dataclasses import dataclass, field
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -45,19 +46,48 @@ SWEPT_M: Final = 0.5
 DOOR_M: Final = 1.5
 """The corners within this distance of that corner count too, such as the other jambs of a door."""
 
+TURNS_S: Final = 1.2
+"""Time over which a mover's directions are compared."""
+
+TURNED_COS: Final = -0.3
+KEPT_COS: Final = 0.5
+"""A mover has turned back if the cosine between these directions is below the first value, and has kept its direction
+if it is above the second."""
+
+SLOW_M_S: Final = 0.5
+"""Below this speed, the direction of a mover is noisy."""
+
 SAME_M: Final = 1e-6
+
+
+class _Step(NamedTuple):
+    """One sighting of a walker."""
+
+    time_s: float
+    position: Floats
+    velocity: Floats
 
 
 @dataclass(eq=False)
 class _Vanishing:
     """The last sighting of one walker, and the c corners that may still hide them."""
 
-    seen_s: float
-    position: Floats
+    step: _Step
     corners: Floats
     """(c, 2)"""
     is_blind: Bools
     """(c,): which corners hide something from the robot now."""
+
+
+@dataclass(eq=False)
+class _Walker:
+    """What is kept of a mover that walks."""
+
+    steps: deque[_Step] = field(default_factory=deque)
+    """The sightings of the last :data:`TURNS_S`, the oldest first."""
+    vanishing: _Vanishing | None = None
+    """The mover's last vanishing, until it is clear whether the same walker has come into sight again."""
+    is_missing: bool = False
 
 
 class VanishedWalkers:
@@ -71,35 +101,41 @@ class VanishedWalkers:
     def __init__(self, robot: RobotTraits, scans: ScanView) -> None:
         self._scans = scans
         self._touch_m = robot.radius_m + RADIUS_M + robot.wall_error_m
-        self._walkers: list[Mover] = []
-        self._vanishings: dict[Mover, _Vanishing] = {}
+        self._walkers: dict[Mover, _Walker] = {}
+        self._vanishings: list[_Vanishing] = []
 
     def follow(self, near: Vicinity, body: Body, now_s: float) -> None:
         """Note the walkers that the last scan misses, and forget what is over. Call this in every control period."""
         if (sweep := self._scans.latest) is None:
             return
-        reach_m = self._touch_m + body.stopping_m(body.top_m_s) + WALKS_M_S * (body.stands_after_s + SWEEP_S)
 
-        self._walkers = [mover for mover in self._scans.movers if mover in self._walkers or self._walks(mover)]
-        for mover in self._walkers:
-            if mover.seen_s == sweep.time_s:
-                self._vanishings.pop(mover, None)
-            elif mover not in self._vanishings and math.hypot(*mover.velocity) < JUMPS_M_S:
-                self._vanishings[mover] = _note_vanishing(mover, near)
-
-        self._vanishings = {
-            mover: vanishing
-            for mover, vanishing in self._vanishings.items()
-            if not may_have_left(now_s - vanishing.seen_s, reach_m, WALKS_M_S)
+        self._walkers = {
+            mover: self._walkers.get(mover) or _Walker()
+            for mover in self._scans.movers
+            if mover in self._walkers or self._walks(mover)
         }
-        if remembered := [vanishing for vanishing in self._vanishings.values() if len(vanishing.corners)]:
+        for mover, walker in self._walkers.items():
+            step = _Step(mover.seen_s, np.array(mover.centre), np.array(mover.velocity))
+            if mover.seen_s == sweep.time_s:
+                self._note_sighting(walker, step, near)
+            elif not walker.is_missing:
+                walker.vanishing = self._note_vanishing(step, near)
+            walker.is_missing = mover.seen_s < sweep.time_s
+
+        reach_m = self._touch_m + body.stopping_m(body.top_m_s) + WALKS_M_S * (body.stands_after_s + SWEEP_S)
+        self._vanishings = [
+            vanishing
+            for vanishing in self._vanishings
+            if len(vanishing.corners) and not may_have_left(now_s - vanishing.step.time_s, reach_m, WALKS_M_S)
+        ]
+        if self._vanishings:
             blind = near.blind_corners(reach_m)
-            for vanishing in remembered:
+            for vanishing in self._vanishings:
                 _look_round(vanishing, blind)
 
     def add_to(self, scan: ScanScene | None, body: Body, now_s: float) -> ScanScene | None:
         """The scene of a scan with one more hazard for each walker who may come back. The robot may always crawl."""
-        remembered = [vanishing for vanishing in self._vanishings.values() if vanishing.is_blind.any()]
+        remembered = [vanishing for vanishing in self._vanishings if vanishing.is_blind.any()]
         if scan is None or not remembered:
             return scan
         hazards = [self._coming_back(vanishing, scan.age_s, body, now_s) for vanishing in remembered]
@@ -113,14 +149,48 @@ class VanishedWalkers:
         if mover.has_walked or mover.stands:
             return mover.has_walked
         beside = [walker.hits for walker in self._walkers if walker.has_walked]
-        beside += [vanishing.corners[vanishing.is_blind] for vanishing in self._vanishings.values()]
+        beside += [vanishing.corners[vanishing.is_blind] for vanishing in self._vanishings]
         return any(find_near(mover.hits, points, WALKED_M).any() for points in beside)
+
+    def _note_sighting(self, walker: _Walker, step: _Step, near: Vicinity) -> None:
+        """Take a sighting. A mover that changes its direction at a corner may be two people who have swapped places.
+
+        So a mover that was missed for a moment has to walk on as before, and one that turns back counts as vanished.
+        """
+        if (vanishing := walker.vanishing) is not None and step.time_s >= vanishing.step.time_s + TURNS_S:
+            walker.vanishing = None
+            if vanishing in self._vanishings and _measure_cos(vanishing.step, step) > KEPT_COS:
+                self._vanishings.remove(vanishing)
+
+        steps = walker.steps
+        steps.append(step)
+        while steps[0].time_s < step.time_s - TURNS_S:
+            steps.popleft()
+
+        before = steps[0].velocity
+        if _measure_cos(steps[0], step) < TURNED_COS:
+            farthest = max(steps, key=lambda earlier: earlier.position @ before)
+            self._note_vanishing(farthest._replace(velocity=before), near)
+            steps.clear()
+
+    def _note_vanishing(self, step: _Step, near: Vicinity) -> _Vanishing:
+        """Remember a walker's last step. The vanishing has no corners unless that step has led behind one."""
+        x, y = step.position.tolist()
+        u, v = (step.position + NEXT_STEPS_S * step.velocity).tolist()
+        edges = near.shadow_edges(math.dist((x, y), near.position) + DOOR_M)
+        within_m = RADIUS_M if near.sees(step.position[None])[0] else SWEPT_M
+        is_passed = (gaps_to_capsules(x, y, u, v, edges) < within_m) & (np.hypot(*step.velocity) < JUMPS_M_S)
+
+        corners = np.ascontiguousarray(near.floor.corners[:, 1])
+        corners = corners[find_near(corners, edges[is_passed, :2].copy(), DOOR_M)]
+        self._vanishings.append(vanishing := _Vanishing(step, corners, np.zeros(len(corners), np.bool_)))
+        return vanishing
 
     def _coming_back(self, vanishing: _Vanishing, scan_age_s: float, body: Body, now_s: float) -> Hazard:
         """The hazard of a walker who has turned round where they vanished, and may be right behind a corner by now."""
         corners = vanishing.corners[vanishing.is_blind]
-        walked_m = WALKS_M_S * (now_s - vanishing.seen_s)
-        behind_m = np.maximum(np.hypot(*(corners - vanishing.position).T) - walked_m, 0.0)
+        walked_m = WALKS_M_S * (now_s - vanishing.step.time_s)
+        behind_m = np.maximum(np.hypot(*(corners - vanishing.step.position).T) - walked_m, 0.0)
 
         unnoticed_s = max(self._scans.age_s(now_s - scan_age_s, now_s), SWEEP_S)
         away_m_s = np.full(len(corners), -WALKS_M_S)
@@ -128,17 +198,10 @@ class VanishedWalkers:
         return Hazard(None, corners, self._touch_m - behind_m, away_m_s, unnoticed_s, WALKS_M_S, crawl_m_s)
 
 
-def _note_vanishing(mover: Mover, near: Vicinity) -> _Vanishing:
-    """The vanishing of a mover. It has no corners unless the mover has gone behind one."""
-    position = np.array(mover.centre)
-    ahead = mover.expected(mover.seen_s + NEXT_STEPS_S)
-    edges = near.shadow_edges(float(np.hypot(*(position - near.position))) + DOOR_M)
-    within_m = RADIUS_M if near.sees(position[None])[0] else SWEPT_M
-    passed = edges[gaps_to_capsules(*mover.centre, *ahead, edges) < within_m, :2].copy()
-
-    corners = np.ascontiguousarray(near.floor.corners[:, 1])
-    corners = corners[find_near(corners, passed, DOOR_M)]
-    return _Vanishing(mover.seen_s, position, corners, np.zeros(len(corners), np.bool_))
+def _measure_cos(first: _Step, second: _Step) -> float:
+    """The cosine between the velocities of two steps. It is nearer to 0 for a slow walker, whose direction is noisy."""
+    speeds = float(np.hypot(*first.velocity) * np.hypot(*second.velocity))
+    return float(first.velocity @ second.velocity) / max(speeds, SLOW_M_S**2)
 
 
 def _look_round(vanishing: _Vanishing, blind: Floats) -> None:

@@ -1,6 +1,7 @@
 """A body in the scans that may be somebody else's does not switch off the caution at a corner."""
 
 from collections import deque
+from dataclasses import replace
 from types import SimpleNamespace
 
 import numpy as np
@@ -66,3 +67,14 @@ def test_of_two_bodies_that_fit_a_worn_tag_the_one_that_stays_in_sight_is_doubtf
 
     assert person.identify(scan_of(now_s, stays), REGION, 0.0, now_s, None) is stays
     assert person.is_doubtful(stays, now_s) == is_doubtful
+
+
+def test_a_body_that_fits_the_tags_of_two_persons_is_doubtful():
+    first = brief(MISSION).team.first_person
+    anna, ben = (ScannedPerson(replace(first, name=name), None, has_tag=True) for name in ("anna", "ben"))
+    body = walker_at((4.5, -0.5))
+    scans = scan_of(1.0, body)
+
+    assert not anna.is_doubtful(anna.identify(scans, REGION, 0.0, 1.0, None), 1.0)
+    assert ben.is_doubtful(ben.identify(scans, REGION, 0.0, 1.0, None), 1.0)
+    assert anna.is_doubtful(body, 1.0)

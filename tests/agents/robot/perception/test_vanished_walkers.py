@@ -69,6 +69,11 @@ def test_somebody_who_comes_out_does_not_stand_in_for_the_walker_who_has_gone_in
     assert hazards_after(3.6, TURNS, comes_out)
 
 
+def test_two_people_who_swap_places_at_the_corner_are_not_one_who_turns_back():
+    comes_out = walk((0.0, 4.75, 3.9), (3.5, 4.75, -0.65))
+    assert hazards_after(3.4, TURNS, comes_out)
+
+
 def test_a_body_that_vanishes_in_the_open_has_gone_behind_no_corner():
     phantom = walk((0.0, 5.5, -0.6), (1.2, 3.9, -0.6))
     assert not hazards_after(2.0, phantom)
