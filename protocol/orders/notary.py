@@ -11,6 +11,8 @@ import math
 from collections.abc import Callable, Sequence
 from typing import Final, TypeAlias
 
+from msgspec import structs
+
 from protocol.credentials.holders import FRESH_S
 from protocol.keys import Address
 from protocol.messages import LedgerEntry, MalformedMessage, OperatorOrder, OrderProof, decode
@@ -74,7 +76,7 @@ class Notary:
             said_s = sent_at_s if order.given_s is None else order.given_s
             return _milliseconds(min(said_s, self.began_s + now_s + self._ahead_s))
 
-        if proof is None or _order_in(proof, self._layers) != order:
+        if proof is None or not _is_same(_order_in(proof, self._layers), order):
             return UNSIGNED
         key = Address(self._team, proof.operator, "order", operator=True).key
         if (signed_s := self._witness(key, proof.payload, proof.seal)) is None:
@@ -116,6 +118,16 @@ def _order_in(proof: OrderProof, layers: Sequence[str] | None) -> object:
         return decode(proof.payload, layers).body
     except MalformedMessage:
         return None
+
+
+def _is_same(signed: object, order: OperatorOrder) -> bool:
+    """Whether an order is the signed one.
+
+    Stored orders may have a value for ``keeps_walls`` that their operator has left out. It matters only for ``open``.
+    """
+    if isinstance(signed, OperatorOrder) and order.what != "open":
+        return structs.replace(signed, keeps_walls=order.keeps_walls) == order
+    return signed == order
 
 
 def _milliseconds(time_s: float) -> int:

@@ -49,6 +49,14 @@ def test_an_entry_counts_only_as_its_operator_has_signed_it_for_this_run(keys):
     assert [why for why, entry in false.items() if counts(keys, entry)] == []
 
 
+def test_a_stored_order_may_state_keeps_walls_unless_that_would_remove_walls(keys):
+    def counts_as_stored(entry):
+        return counts(keys, structs.replace(entry, order=structs.replace(entry.order, keeps_walls=False)))
+
+    assert counts_as_stored(signed(keys, what="hold"))
+    assert not counts_as_stored(signed(keys, what="open", area=((0.0, 0.0), (1.0, 0.0), (1.0, 1.0))))
+
+
 def test_a_member_may_give_only_what_the_team_gives_by_itself(keys):
     def own(what):
         order = OperatorOrder(what=what, agent="anna", correlation="a")
