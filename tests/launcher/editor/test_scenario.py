@@ -158,6 +158,13 @@ def test_a_value_that_contradicts_a_choice_is_asked_about_and_a_limit_stays(fold
     assert editor.reply("keep").content.decode() == expected.replace("measured\n", "measured\nfrequency_ghz = 5.2\n")
 
 
+def test_an_acceleration_above_the_profiles_is_asked_about(folder):
+    wheels = 'body = "differential"\nacceleration_m_s2 = 2.5'
+    (folder / "hall.toml").write_text(LAB.replace("radius_m = 0.2   # with the bumper", wheels))
+    editor = Editor(folder, "hall.json").do(ChooseRobots(robot="jackal"))
+    assert editor.work.lines_question.old == ("acceleration_m_s2 = 2.5",)
+
+
 def test_lines_that_an_option_removes_are_asked_about_before_they_are_saved(folder):
     editor = Editor(folder, "hall.json", count=3)
     editor.question()
