@@ -1,8 +1,8 @@
 """Staged cases of the campaign of ordinary moves, in which a robot could take one person for another."""
 
-import numpy as np
 import pytest
 
+from launcher.review.judging.report import measure
 from tests.campaigns.ordinary_moves.judge import PASSER_BY, STEP_S, find_vanishings, judge, play
 from tests.campaigns.ordinary_moves.scenes import Layout, Scene, Walk
 
@@ -43,5 +43,5 @@ def test_a_robot_goes_to_the_corner_at_which_a_person_has_parted_from_the_other(
     played = play(Scene("", JUNCTION, BASE, ((2.7, 0.79), (1.5, 0.79)), (anna, ben), duration_s=17.0))
     assert not judge(played).failures
 
-    ends = np.array([trail.positions[-1] for trail in played.trace.trails if trail.role == "robot"])
-    assert played.floor.line_of_sight(played.tracks["anna"][-1], ends).any()
+    (parting,) = measure(played.trace, played.floor).persons["anna"].chain_breaks
+    assert parting.at_s + parting.lasted_s < 16.0, "Anna is back in contact"
