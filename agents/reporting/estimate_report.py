@@ -19,6 +19,7 @@ from agents.reporting.likely_rooms import rank_likely_rooms, rank_rooms
 from agents.reporting.whereabouts import disc_around, tell_where
 from planning.environment.named_rooms import Room
 from protocol.messages import EstimateReport, Point, TrackReport
+from protocol.messages.situation import LEAST_STRIDE, MOST_STRIDE
 
 COORDINATE_DECIMALS: Final = 3
 """Coordinates are rounded to millimetres. More decimals would only make messages longer."""
@@ -66,7 +67,7 @@ def report_track(place: LikelyPlace, rooms: Sequence[Room]) -> TrackReport:
         path=place.path,
         heading_rad=heading_rad,
         offset_rad=offset_rad,
-        stride=round(place.stride, 2),
+        stride=round(min(max(place.stride, LEAST_STRIDE), MOST_STRIDE), 2),
         stepped_s=place.stepped_s,
     )
 

@@ -33,6 +33,10 @@ from protocol.messages.wire_types import (
 MOST_LIKELY: Final = 4
 """Greatest number of rooms whose chances an estimate gives."""
 
+LEAST_STRIDE: Final = 0.1
+MOST_STRIDE: Final = 10.0
+"""The bounds of a track's ``stride``."""
+
 MOST_WALKED: Final = 24
 """Greatest number of corners that an estimate gives of the path that the person has walked."""
 
@@ -88,7 +92,7 @@ class TrackReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     """The direction in which the person last walked, counter-clockwise from the x axis; null: unknown."""
     offset_rad: Coordinate | None = None
     """The angle that turns a direction in the frame of the message ``steps`` into the map frame; null: unknown."""
-    stride: Annotated[float, msgspec.Meta(ge=0.1, le=10.0)] = 1.0
+    stride: Annotated[float, msgspec.Meta(ge=LEAST_STRIDE, le=MOST_STRIDE)] = 1.0
     """The length of the person's steps, as a multiple of the length that the message ``steps`` assumes."""
     stepped_s: Coordinate | None = None
     """The time of the latest mark of ``steps`` that the team has received, by the person's clock; null: none."""
