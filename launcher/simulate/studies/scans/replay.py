@@ -36,6 +36,7 @@ from planning.environment import Environment
 from planning.guard.body import BodyState
 from planning.guard.scene import Commands, Motion, Scene
 from planning.guard.verdict import judge
+from planning.paths.corner_paths import list_corners
 from planning.segments import NO_CAPSULES
 from planning.world.world import World
 from protocol.messages import Point, State
@@ -120,7 +121,7 @@ class Replay:
         self._place = BodyPlace(options.frame, "the odometry's topic", "")
         self._judge = PoseJudge(plan, robot.traits.pose_error_m)
         self._walls = tables.plan_walls
-        self._floor = tables.steered_floor(next(iter(robot.briefing.team.robots)))
+        self._floor = _Floor(tables.plan_walls, floor, list_corners(floor))
         self._vanished = VanishedWalkers(robot.traits, self.view)
         self._surveyor = Surveyor(robot.traits, lambda: tables, _Nobody(), self.view, _Report(), lambda *_: None)
 
@@ -205,6 +206,14 @@ class _Nobody(KnownBodies):
 
     def on_team(self, hits: Floats, _: Floats) -> Bools:
         return np.zeros(len(hits), np.bool_)
+
+
+class _Floor(NamedTuple):
+    """The map, as the guard's rule for corners needs it. The robot need not fit anywhere on it."""
+
+    walls: Floats
+    possible: Environment
+    corners: Floats
 
 
 @dataclass
