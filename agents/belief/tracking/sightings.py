@@ -15,6 +15,7 @@ import numpy as np
 from agents.belief.tracking.empty_floor import EmptyFloor
 from agents.belief.tracking.track import PARTICLES, ParticleTrack
 from planning.arrays import Floats
+from protocol.keys import AGENT
 from protocol.messages import Point
 
 WINDOW_S: Final = 0.7
@@ -47,6 +48,11 @@ class SeenPerson(NamedTuple):
 
     name: str
     position: Point
+
+    @property
+    def is_named(self) -> bool:
+        """Whether messages name the person. They do not name the one of a scenario's ``[agent]``."""
+        return self.name != AGENT
 
 
 class Watcher(Protocol):

@@ -26,7 +26,6 @@ from agents.core.role import Effect, Event, Heard, Record, Woken
 from agents.core.wording import describe_braking, describe_hold_up, describe_late_odometry, describe_straying
 from agents.hardware.troubles import Troubles
 from agents.robot.steering.control_step import DriverSeat, PartView
-from protocol.keys import AGENT
 from protocol.messages import Gap, MapRevision, Point, RobotTask, State
 
 JOINS_S: Final = 1.5
@@ -144,7 +143,7 @@ class SteeredRobot:
             obeying=None if latest is None else latest.authority,
             map_revision=self._revision(),
             person_at=None if seen is None else seen.position,
-            person=UNSET if seen is None or seen.name == AGENT else seen.name,
+            person=seen.name if seen is not None and seen.is_named else UNSET,
             passed_on=self._pass_on(now_s),
             heading_rad=round(woken.heading_rad, 2) if self._has_footprint and woken.heading_rad is not None else None,
         )

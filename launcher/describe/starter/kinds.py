@@ -10,7 +10,7 @@ import msgspec
 
 from agents.hardware.profiles import PROFILES
 from launcher.describe.scenario_file.person_tables import WALKING_M_S as WALKING_M_S
-from launcher.describe.scenario_file.robot_tables import Robots, is_outpaced, with_profile
+from launcher.describe.scenario_file.robot_tables import Robots, is_outpaced, own_acceleration_m_s2, with_profile
 from launcher.describe.scenario_file.scenario import Agent, Base, Scenario
 from planning.world.door_radii import DoorRadii
 
@@ -41,6 +41,11 @@ class OfferedKind:
     def radius_m(self) -> float:
         """The radius of the robot's body."""
         return self._scenario.robots.radius_m
+
+    @property
+    def acceleration_m_s2(self) -> float | None:
+        """The robot's acceleration; None if it accelerates as hard as it brakes."""
+        return own_acceleration_m_s2(self._scenario.robots)
 
     @property
     def speed_m_s(self) -> float:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, Final
 
-from agents.hardware.profiles import PROFILES
 from launcher.describe.scenario_file.radio_table import LOSS_KEYS, USUAL
 from launcher.describe.scenario_file.robot_tables import is_outpaced, with_profile
 from launcher.describe.scenario_file.scenario import Scenario
@@ -59,8 +58,7 @@ def _find_contradictions(stated: dict[str, Any], kind: OfferedKind) -> list[str]
     """The keys of ``[robots]`` that describe another robot than one of this kind."""
     model = with_profile({"profile": kind.name})
     keys: list[str] = [key for key in _ABILITIES if key in stated and key in model and stated[key] > model[key]]
-    profile = next(profile for name, profile in PROFILES.items() if name == kind.name)
-    if stated.get("acceleration_m_s2", 0.0) > (profile.acceleration_m_s2 or profile.deceleration_m_s2):
+    if stated.get("acceleration_m_s2", 0.0) > (kind.acceleration_m_s2 or model["deceleration_m_s2"]):
         keys.append("acceleration_m_s2")
     if stated.get("radius_m", kind.radius_m) < kind.radius_m:
         keys.append("radius_m")
