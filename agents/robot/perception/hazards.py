@@ -10,7 +10,7 @@ At the default rate of ranges, a robot may always pass a blind corner at about t
 
 - 0.2 m/s where a hidden person may come round it (:mod:`agents.robot.perception.hidden_person`), where the scans
   have lost a walker (:mod:`agents.robot.perception.vanished_walkers`), or where the followed agent is a robot and was
-  last heard. That is a Jackal's crawl; a robot that stops at once crawls at 0.4 m/s.
+  last heard. That is a Jackal's crawl; a robot that stops at once crawls at 0.5 m/s.
 - 0.4 m/s where the person was last ranged, if it has no scanner (:mod:`agents.robot.perception.last_place`).
 - 0.8 m/s at other corners that a lost person can have reached. With a scanner, it slows only right at these corners,
   until the person has been lost for 20 s.
@@ -48,8 +48,11 @@ LOST_M: Final = 2.5
 CREEP_M: Final = 0.2
 """Distance that a creeping robot covers in one ranging period."""
 
-CRAWL_M: Final = 0.16
+CRAWL_M: Final = 0.2
 """Distance that a crawling robot covers from the moment at which somebody appears until it stands."""
+
+FOOTPRINT_CRAWL_M: Final = 0.16
+"""That distance for a robot with a footprint, whose corners move faster than its centre in a turn."""
 
 SHADOW_M: Final = np.array([0.0, 0.15, 0.3, 0.5, 0.8, 1.2, 1.8])
 """Distances from a corner to the points that represent the edge of its *shadow*: the area that the corner hides."""
@@ -166,8 +169,9 @@ class HazardFinder(ABC):
 
 def measure_crawl_m_s(body: Body, unnoticed_s: float) -> float:
     """The speed at which a robot stands within :data:`CRAWL_M`, if it notices somebody after ``unnoticed_s``."""
-    rough_m_s = 0.5 * CRAWL_M / unnoticed_s
-    return CRAWL_M / (unnoticed_s + body.stopping_m(rough_m_s) / rough_m_s)
+    crawl_m = CRAWL_M if body.outline is None else FOOTPRINT_CRAWL_M
+    rough_m_s = 0.5 * crawl_m / unnoticed_s
+    return crawl_m / (unnoticed_s + body.stopping_m(rough_m_s) / rough_m_s)
 
 
 def _lying(upright: Hazard, position: Point) -> Hazard:
