@@ -118,3 +118,21 @@ def test_under_nohup_a_run_outlasts_its_terminal_its_pipe_and_a_poor_encoding(te
     terminal.shows("Person")
     terminal.close()
     assert terminal.conclusion()["duration_s"] > 5.5
+
+
+def test_join_loses_its_terminal_and_then_ctrl_c_ends_a_run_and_the_reader_of_its_pipe(terminal: Terminal) -> None:
+    port = 20000 + 8 * (os.getpid() % 1500)
+    network = f'network = {{ address = "127.0.0.1", base_port = {port}, hosts = {{ robot1 = "127.0.0.2" }} }}\n'
+    (terminal.folder / "hall.toml").write_text(SCENARIO + network)
+    subprocess.run([SIGHTLINE, "prepare", "hall.toml", "prepared"], cwd=terminal.folder, check=True)
+
+    with contextlib.closing(Terminal(terminal.folder)) as guest:
+        guest.type(f"{SIGHTLINE} join prepared/robot1 robot1\n")
+        terminal.start(3600, after="2>&1 | tee log")
+        guest.shows("The run has begun")
+        terminal.shows("倉庫")
+    delivered = terminal.run / "recordings" / "robot1.0.rrd"
+    wait_for(delivered.is_file, "the recording of the host that joined", PATIENCE_S)
+
+    terminal.type("\x03")
+    assert terminal.conclusion()["duration_s"] < 3600.0
