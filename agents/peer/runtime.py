@@ -332,12 +332,12 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
     """Open a peer's recorder. The base station's recorder also draws the map and sets the recording's layout.
 
     Drawing takes a third of a second. It runs in a separate thread, and only in the first process of the base station.
-    If no file can be written, the peer works without a recording, because the team needs the peer.
+    On a full disk the peer works all the same, and its records wait until there is room.
 
     Raises:
         AlreadyRun: an earlier process of this incarnation has left a recording.
     """
-    from agents.reporting.recording.recorder import NullRecorder, RerunRecorder
+    from agents.reporting.recording.recorder import RerunRecorder
 
     if file.exists():
         raise AlreadyRun(
@@ -345,20 +345,12 @@ def open_recorder(file: Path, mission: Mission, name: str, incarnation: int, cas
             f"start {name} with a greater --incarnation than all before"
         )
 
-    try:
-        recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name, spooled=True)
-        if casting is None:
-            recorder.know(mission)
-            return recorder
-        recorder.know(mission, casting.environment)
-        recorder.know_truth(mission, casting.true_floor, draws=name == mission.base_station.name and incarnation == 0)
-    except (OSError, RuntimeError) as problem:  # rerun raises the latter when the disk is full
-        print(
-            f"{name} continues without a recording, because {file} cannot be written: {problem}",
-            file=sys.stderr,
-            flush=True,
-        )
-        return NullRecorder()
+    recorder = RerunRecorder(file, team=mission.team, recording_id=mission.recording_id, peer=name, spooled=True)
+    if casting is None:
+        recorder.know(mission)
+        return recorder
+    recorder.know(mission, casting.environment)
+    recorder.know_truth(mission, casting.true_floor, draws=name == mission.base_station.name and incarnation == 0)
 
     def draw() -> None:
         graph = casting.roadmap.graph

@@ -60,7 +60,7 @@ class RecordingFile:
     """The file of a recording. It takes the arguments of :class:`agents.reporting.recording.recorder.RerunRecorder`.
 
     Raises:
-        OSError: the file cannot be created.
+        OSError: the file cannot be created, and is not spooled.
     """
 
     def __init__(
@@ -77,7 +77,7 @@ class RecordingFile:
         self._now_ns = 0
         self._spool: RecordingSpool | None = None
         self._flush_period_s = BULK_PERIOD_S if in_bulk else FLUSH_PERIOD_S
-        if isinstance(file, Path):
+        if isinstance(file, Path) and not spooled:
             file.parent.mkdir(parents=True, exist_ok=True)
             file.write_bytes(b"")  # unlike rerun, this raises a clear error if the path is unusable
 

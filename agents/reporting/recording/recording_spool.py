@@ -4,7 +4,8 @@ Rerun writes into a pipe, and a thread copies the pipe to the file. What the dis
 that is full for some minutes costs no record. Beyond that, new messages are dropped until the disk has room again.
 
 While the file lacks records, an empty *loss note* beside it has their time in its name: ``robot1.0.5200-9100.lost``
-stands for 5.2 to 9.1 s of mission time. An empty file needs no room, and outlasts a process that is killed.
+stands for 5.2 to 9.1 s of mission time. It outlasts a process that is killed. A full disk may refuse even an empty
+file, so the note is made in advance, as ``robot1.0.spare``, and only renamed.
 """
 
 from __future__ import annotations
@@ -16,6 +17,7 @@ import select
 import struct
 import threading
 from collections.abc import Callable, Iterator
+from io import FileIO
 from pathlib import Path
 from typing import Final
 
@@ -51,17 +53,20 @@ class RecordingSpool:
     """Copies what is written to :attr:`inlet` into a file.
 
     Args:
-        file: the file, named ``<peer>.<number>.rrd``. It is replaced.
+        file: the file, named ``<peer>.<number>.rrd``. It is replaced. If the disk refuses to create it, the records
+            wait as they do for a refused write.
         now_s: returns the mission time of the latest record. It is called from another thread.
-
-    Raises:
-        OSError: the file cannot be created.
     """
 
     def __init__(self, file: Path, now_s: Callable[[], float]) -> None:
         self._path = file
         self._now_s = now_s
-        self._file = file.open("wb", buffering=0)
+        self._file: FileIO | None = None
+        self._note: Path | None = None
+        self._spare = file.with_suffix(".spare")
+        with contextlib.suppress(OSError):  # the thread tries again
+            self._open()
+
         self._reading, self._writing = os.pipe()
         self.inlet = f"/dev/fd/{self._writing}"
         """The path that rerun writes to."""
@@ -73,7 +78,6 @@ class RecordingSpool:
 
         self._refused_since_s: float | None = None
         self._dropped_since_s: float | None = None
-        self._note: Path | None = None
 
         self._is_closing = False
         self._thread = threading.Thread(target=self._copy, name="spool", daemon=True)
@@ -86,7 +90,18 @@ class RecordingSpool:
         self._thread.join()
         os.close(self._reading)
         with contextlib.suppress(OSError):
-            self._file.close()
+            self._spare.unlink(missing_ok=True)
+            if self._file is not None:
+                self._file.close()
+
+    def _open(self) -> FileIO:
+        """Return the file, and create it if need be. The spare note comes first, so that no file is without one."""
+        if self._file is None:
+            if self._note is None:
+                self._path.parent.mkdir(parents=True, exist_ok=True)
+                self._spare.touch()
+            self._file = self._path.open("wb", buffering=0)
+        return self._file
 
     def _copy(self) -> None:
         pipe = select.poll()
@@ -126,30 +141,35 @@ class RecordingSpool:
         """Write as much as the disk takes, and keep the loss note up to date."""
         try:
             while self._waiting:
-                del self._waiting[: os.write(self._file.fileno(), self._waiting)]
+                del self._waiting[: os.write(self._open().fileno(), self._waiting)]
         except OSError:
-            if self._refused_since_s is None:
+            if not self._refused_since_s:  # the time is 0 until the first record, also after a restart
                 self._refused_since_s = self._now_s()
             self._note_loss(self._refused_since_s)
             return
 
         if self._dropped_since_s is not None:
-            self._note_loss(self._dropped_since_s)
+            if not self._note_loss(self._dropped_since_s):
+                return  # the gap lasts until it is noted
+            with contextlib.suppress(OSError):
+                self._spare.touch()
         elif self._note is not None:
             with contextlib.suppress(OSError):
-                self._note.unlink()
+                self._note.rename(self._spare)
         self._note = None
         self._refused_since_s = None
         self._dropped_since_s = None
 
-    def _note_loss(self, since_s: float) -> None:
-        """Note that the file lacks what has reached the spool from a mission time until now."""
+    def _note_loss(self, since_s: float) -> bool:
+        """Note that the file lacks what has reached the spool since a mission time. Return whether that succeeded."""
         from_ms = round(1e3 * max(since_s - UNDER_WAY_S, 0.0))
         until_ms = max(round(1e3 * self._now_s()), from_ms)
         note = self._path.with_suffix(f".{from_ms}-{until_ms}.lost")
-        with contextlib.suppress(OSError):  # the next attempt may succeed
+        try:
             if self._note is None:
-                note.touch()
-            else:
-                self._note.rename(note)
-            self._note = note
+                self._spare.touch()
+            (self._note or self._spare).rename(note)
+        except OSError:
+            return False
+        self._note = note
+        return True

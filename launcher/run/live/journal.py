@@ -12,7 +12,7 @@ from agents.core.records import AnyRecord, JobFailure, Mishap
 from agents.mission import Mission
 from agents.reporting.recording.recorder import RerunRecorder
 from launcher.describe.scenario_file.run_folder import RECORDINGS
-from launcher.terminal import tell_event, tell_wrapped, warn
+from launcher.terminal import tell_event, tell_wrapped
 from protocol.credentials.holders import LAUNCHER
 
 OBSERVER: Final = LAUNCHER
@@ -62,15 +62,12 @@ class Journal:
         self._keep(mishap.text, self._name, mishap)
 
     def _keep(self, text: str, peer: str, record: AnyRecord) -> None:
-        """Print a text, and store a record under a peer's name. If the record cannot be written, warn of that."""
+        """Print a text, and store a record under a peer's name."""
         now_s = self._now()
         tell_event(now_s, "Fault", text, self._console)
-        try:
-            if self._recorder is None:
-                self._recorder = self._open()
-            self._recorder.record(now_s, peer, record)
-        except (OSError, RuntimeError) as problem:  # rerun has no exceptions of its own
-            warn(f"this event could not be recorded: {problem}", self._console)
+        if self._recorder is None:
+            self._recorder = self._open()
+        self._recorder.record(now_s, peer, record)
 
     def close(self) -> None:
         """Close the file, if there is one."""

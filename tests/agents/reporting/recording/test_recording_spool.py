@@ -76,10 +76,44 @@ def test_a_disk_that_is_full_for_a_while_loses_nothing(recording):
     assert recording.losses() == []
 
 
-def test_a_disk_that_stays_full_leaves_a_note(recording):
+def refuse_new_files(monkeypatch):
+    create = os.open
+
+    def refuse(path, *arguments, **options):
+        if not os.path.lexists(path):
+            raise OSError(errno.ENOSPC, "No space left on device")
+        return create(path, *arguments, **options)
+
+    monkeypatch.setattr(os, "open", refuse)
+
+
+@pytest.mark.parametrize("finds_room", [True, False])
+def test_a_peer_that_restarts_without_a_file_records_later_or_leaves_a_note(tmp_path, finds_room):
+    file = tmp_path / "recordings" / "robot1.1.rrd"
+    file.mkdir(parents=True)  # so the file cannot be created
+    recording = Recording(tmp_path)
+    recording.recorder = RerunRecorder(file, team="team", recording_id="run", peer="robot1", spooled=True)
+    recording.seconds = 20
+    recording.record(1)
+    wait_for(lambda: recording.losses() == [("robot1", 19.5, 21.0)], "a note")
+    recording.record(2)
+
+    if finds_room:
+        file.rmdir()
+        assert recording.close() == [*range(1, 21)]
+        assert [*file.parent.iterdir()] == [file]
+    else:
+        recording.recorder.close()
+        assert recording.losses() == [("robot1", 19.5, 23.0)]
+
+
+def test_a_disk_that_stays_full_leaves_a_note(recording, monkeypatch):
+    refuse_new_files(monkeypatch)
     recording.record(1)
     wait_for(recording.losses, "a note")
     recording.record(2)
+    recording.recorder.close()
+    monkeypatch.undo()
     assert recording.close() == [6, 7, 8]
     assert recording.losses() == [("robot1", 4.5, 8.0)]
 

@@ -10,9 +10,11 @@ from types import SimpleNamespace
 import pytest
 from rich.console import Console
 
+from agents.core.records import Mishap
 from agents.mission import Mission
 from launcher.describe.scenario_file.run_folder import RunFolder
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.review.judging.storage.recordings import merge, read_records
 from launcher.run.live.disk_room import RoomWatch, check_room
 from launcher.run.live.journal import Journal
 from planning.environment import Environment
@@ -83,13 +85,13 @@ def test_a_folder_that_cannot_be_written_is_one_sentence_and_nothing_is_left_of_
     assert RunFolder.find(None).read_mission() == mission, "the latest is the first"
 
 
-def test_what_befell_the_team_is_said_though_it_cannot_be_recorded(mission: Mission, tmp_path: Path) -> None:
+def test_what_befell_the_team_is_said_at_once_and_recorded_when_there_is_room(mission: Mission, tmp_path: Path) -> None:
     paper = StringIO()
-    (tmp_path / "file").touch()
-    # rerun fails as on a full disk
+    (tmp_path / "file").touch()  # so no recording can be created
     journal = Journal(mission, tmp_path / "file", Console(file=paper, width=200), lambda: 0.0)
     journal.revived("robot1")
+    (tmp_path / "file").unlink()
     journal.close()
     said = paper.getvalue().splitlines()
     assert said[0].endswith("s  Fault      robot1 was restarted")
-    assert said[1].startswith("Warning: this event could not be recorded: ")
+    assert [type(record) for _, _, record in read_records(merge(tmp_path / "file"))] == [Mishap]
