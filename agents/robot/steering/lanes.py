@@ -35,6 +35,9 @@ of a robot with a footprint would be at the wall first."""
 LEAVES_M: Final = 1.0
 """Greatest distance that a robot with a footprint drives ahead to get from a wall to where it can turn."""
 
+TURNS_FROM_M: Final = 1.5
+"""The guard lets a robot with a footprint turn only this far from a person."""
+
 _SHARES: Final = np.linspace(0.0, 1.0, 7)[:, None]
 
 _AHEAD_M: Final = np.outer(np.exp(1.0j * np.radians(sorted(range(-24, 25, 4), key=abs))), (0.6, LEAVES_M)).ravel()
@@ -127,7 +130,8 @@ def has_room_to_turn(position: Floats, snapshot: Snapshot, body: SteeredBody, sp
 def leave_wall(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats | None:
     """A path (k, 2) ahead to a place with more room, for a robot at a wall that has to turn round for a path (m, 2).
 
-    The result is None if the robot need not turn round, can do so where it is, or is in a door.
+    The result is None if the robot need not turn round, can do so where it is, is in a door, or has to let a person
+    get away first.
     """
     position = np.array(snapshot.position)
     heading = np.array([math.cos(snapshot.state.heading_rad), math.sin(snapshot.state.heading_rad)])
@@ -135,7 +139,7 @@ def leave_wall(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats | 
         return None
     if (walk(path, np.array([0.5 * LEAVES_M]))[0] - path[0]) @ heading > 0.0:
         return None
-    if is_in_door(snapshot.floor.possible, snapshot.position):
+    if is_in_door(snapshot.floor.possible, snapshot.position) or _is_person_behind(position, heading, snapshot):
         return None
 
     # Of the places ahead with most room, take the one that is straightest ahead.
@@ -150,3 +154,9 @@ def leave_wall(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats | 
     # The path is a parabola that sets off at a small angle. A sharper turn would swing the robot's rear at the wall.
     ahead = heading * ((end - position) @ heading)
     return np.asarray(position + _SHARES * ahead + 0.5 * (_SHARES + _SHARES**2) * (end - position - ahead))
+
+
+def _is_person_behind(position: Floats, heading: Floats, snapshot: Snapshot) -> bool:
+    """Whether a person is close behind the robot. It could then only drive along the wall, and use up its run-up."""
+    arms = [forecast.likely[0, :2] - position for forecast in snapshot.forecasts.values() if not forecast.is_lost]
+    return any(arm @ heading < 0.0 and np.hypot(*arm) < TURNS_FROM_M for arm in arms)
