@@ -150,6 +150,26 @@ def _pace_behind(
     return allowed
 
 
+@callee
+def _turn_towards(off_rad: float, turn_hz: float, period_s: float, dynamics: Dynamics) -> float:
+    """The turning rate that removes a heading error soonest, without overshooting.
+
+    At a small error, the rate is ``turn_hz`` times the error. At a greater error, the body could not slow its turn as
+    fast as that law demands. It then turns at the rate r from which it slows down to the law's greatest rate r0 in
+    time, if it begins one period later::
+
+        error - r0 / turn_hz = (r² - r0²) / (2 turn_gain_rad_s2) + (r - r0) period_s
+    """
+    gain_rad_s2 = dynamics.turn_gain_rad_s2
+    greatest_rad_s = gain_rad_s2 / turn_hz
+    rate_rad_s = turn_hz * abs(off_rad)
+    if rate_rad_s > greatest_rad_s:
+        late_rad_s = gain_rad_s2 * period_s
+        beyond_rad = abs(off_rad) - greatest_rad_s / turn_hz
+        rate_rad_s = math.sqrt((greatest_rad_s + late_rad_s) ** 2 + 2.0 * gain_rad_s2 * beyond_rad) - late_rad_s
+    return math.copysign(min(rate_rad_s, dynamics.turning_rad_s), off_rad)
+
+
 @kernel
 def roll_out(
     state: BodyState,
@@ -190,7 +210,9 @@ def roll_out(
     least_m = min(margin.full_m - margin.slack_m, at_start - ripple_m)
     is_nimble = dynamics.brake_m_s2 == math.inf
     period_s = max(dynamics.period_s, STEP_S)  # with fewer commands, each has to be gentler
-    turn_hz = min(TURN_SHARE / period_s, dynamics.turn_gain_rad_s2 / dynamics.turning_rad_s)
+    turn_hz = TURN_SHARE / period_s
+    if room.box.side_m >= room.box.radius_m:  # a disc needs no exact heading beside a wall, so it turns calmly
+        turn_hz = min(turn_hz, dynamics.turn_gain_rad_s2 / dynamics.turning_rad_s)
     change_rad_s = dynamics.turn_gain_rad_s2 * period_s
 
     for c in range(len(aims)):
@@ -218,7 +240,7 @@ def roll_out(
                 speed = math.copysign(min(abs(speed), speed_within(margin, clearance)), speed)
             off = aim - now.heading_rad
             off -= 2.0 * math.pi * math.floor((off + math.pi) / (2.0 * math.pi))
-            turning = 0.0 if is_nimble else max(-dynamics.turning_rad_s, min(dynamics.turning_rad_s, turn_hz * off))
+            turning = 0.0 if is_nimble else _turn_towards(off, turn_hz, period_s, dynamics)
             turning = max(now.turning_rad_s - change_rad_s, min(turning, now.turning_rad_s + change_rad_s))
             speed *= 1.0 if is_nimble else max(0.0, 1.0 - 0.45 * off * off)
             spare_m_s = max(dynamics.wheel_m_s - 0.5 * dynamics.axle_m * abs(turning), 0.0)  # as the guard bounds it
