@@ -83,9 +83,9 @@ SWERVE_STEPS = 13
 MOST_SWERVE: Final = 0.4
 """Swerving counts up to this share of the greatest turning rate. Otherwise a robot would turn the long way round."""
 
-DOOR_SWERVE_M: Final = 0.2
-"""At a narrow door, swerving counts for no longer than the robot needs for this distance at its top speed. A fast robot
-that turns sluggishly overshoots the door's axis, and has to be free to turn back."""
+MOST_SWERVE_M: Final = 0.2
+"""The greatest swerve counts for no longer than the robot needs for this distance at its top speed, and all turns are
+cheaper in proportion. Otherwise a fast robot that turns sluggishly would shun the turns that it needs most."""
 
 FACING_COST = 0.25
 """An escort's cost when its heading is at right angles to the direction to its goal."""
@@ -318,12 +318,9 @@ def swerving(rollouts: Rollouts) -> Floats | None:
     both_ways_rad_s, gained_rad_s = measure_swerving(rollouts.tracks, SWERVE_STEPS, rollouts.turned_rad_s)
     share = 1.0 if rollouts.snapshot.task.escorts else abs(rollouts.snapshot.state.speed_m_s) / body.top_m_s
     most_rad_s = MOST_SWERVE * body.dynamics.turning_rad_s
-    if rollouts.course.room.margin.slack_m > 0.0:
-        most_rad_s = min(most_rad_s, body.dynamics.turn_gain_rad_s2 * DOOR_SWERVE_M / body.top_m_s)
     both_ways_rad_s = np.minimum(both_ways_rad_s, most_rad_s)
-    return np.asarray(
-        (SWERVE_COST * both_ways_rad_s + share * SHARP_TURN_COST * gained_rad_s) / body.dynamics.turn_gain_rad_s2
-    )
+    gain_rad_s2 = max(body.dynamics.turn_gain_rad_s2, most_rad_s * body.top_m_s / MOST_SWERVE_M)
+    return np.asarray((SWERVE_COST * both_ways_rad_s + share * SHARP_TURN_COST * gained_rad_s) / gain_rad_s2)
 
 
 def facing(rollouts: Rollouts) -> Floats | None:
