@@ -144,7 +144,8 @@ class SteeredTerm(TermOfOffice):
         tasked = {one.robot for one in self._tasks}
         for name in (one for one in available if one not in tasked and self._direction.drives_in_parts):
             state = self._states[name]
-            if state.mode == "moving" and state.target and state.driving and not state.driving.escorts:
+            is_under_way = state.mode in ("moving", "yielding")  # its guard may hold it for a moment
+            if is_under_way and state.target and state.driving and not state.driving.escorts:
                 yield structs.replace(assign(name, Mode.CLOSING_GAP, state.target, insists=True), since_s=now_s)
 
     def _available(self, now_s: float) -> list[str]:

@@ -104,6 +104,8 @@ class Direction:
         self._own = Term(epoch=0, leader=allegiance.name, incarnation=allegiance.incarnation)
         self._last: Directive | None = None
         self._order: DeploymentOrder | None = None
+        """The last order that was followed. It is not followed again after an acting leader's tasks, although another
+        message of its leader may renew the lease before the next order arrives."""
         self._offers: dict[str, _Offer] = {}
         self._begins_s = now_s + BEGINS_S
         self._directed_s = now_s
@@ -157,7 +159,6 @@ class Direction:
     def give(self, tasks: tuple[RobotTask, ...], gap: Gap | None, now_s: float) -> ActingTasks:
         """Return the message in which this acting leader gives tasks to itself and to all voters that it hears."""
         self._last = Directive(self._own, tasks, gap, now_s)
-        self._order = None
         unheard = self._silences.names(now_s)
         return self._message(tuple(one for one in self._voters if one not in unheard), tasks, gap)
 
@@ -213,7 +214,6 @@ class Direction:
 
     def _follow(self, offer: _Offer, now_s: float) -> None:
         self._last = offer.directive
-        self._order = None
         self._directed_s = now_s
 
     def _should_act(self, now_s: float) -> bool:

@@ -33,7 +33,6 @@ def list_tasks(trace):
 
 
 @pytest.mark.long
-@pytest.mark.xfail(reason="a closer that its guard holds at the first packet, on a flickering link, loses its task")
 def test_a_closer_drives_on_when_the_base_station_takes_it_over(tmp_path):
     Environment([(0, 0), (40, 0), (40, 4), (0, 4)]).save(tmp_path / "corridor.json")
     (tmp_path / "fading.toml").write_text(FADING)
@@ -47,8 +46,8 @@ def test_a_closer_drives_on_when_the_base_station_takes_it_over(tmp_path):
         for time_s, robot, one in trace.obeyed
         if robot == "robot2" and time_s > DIES_S + 2.0 and one.task and one.leader == "base"
     )
-    position = next(one for one in trace.trails if one.peer == "robot2").position_at(at_s)
-    assert math.dist(position, own[-1].goal) > 2.0, "its first packets arrive before its post"
+    closer = next(one for one in trace.trails if one.peer == "robot2")
+    assert math.dist(closer.position_at(at_s), own[0].goal) > 2.0, "its first packets arrive before its post"
     assert taken_over.source == "mender" and math.dist(taken_over.goal, own[-1].goal) < 2.0
 
 
