@@ -54,7 +54,13 @@ SAMPLE_M: Final = 0.2
 """Spacing of the places that are tested along a path."""
 
 RUN_UP_M: Final = 0.8
-"""Distance that a robot with a footprint needs to get onto a lane."""
+"""Distance that a robot with a footprint needs to get from the middle of a corridor onto a lane."""
+
+RUN_UP_SLOPE: Final = 0.25
+"""Such a robot gets this much nearer to the lane with each metre."""
+
+ON_LANE_M: Final = 0.02
+"""A bay within this distance of a lane lies on it."""
 
 SETS_OFF_M_S: Final = 0.6
 """The mean speed of a standing robot on the first metre towards a person."""
@@ -244,12 +250,14 @@ def _price(bays: Bays, meetings: Sequence[Meeting], snapshot: Snapshot, body: St
 
     # The robot has to be off the part of its path that leads towards a person before that person is near.
     speed_m_s = max(snapshot.state.speed_m_s, min(body.top_m_s, SETS_OFF_M_S))
+    run_ups_m = np.where(is_behind, math.inf, _measure_run_ups_m(bays.places, snapshot, body))
     for meeting in meetings:
         person = routes.nearest(snapshot.forecasts[meeting.who].position)
         if (away_m := routes.length(here, person)) == math.inf:
             continue
         with np.errstate(invalid="ignore"):
             towards_m = np.nan_to_num(0.5 * (drives_m + away_m - routes.lengths(person, ends)))
+        towards_m = np.minimum(towards_m, run_ups_m)
         closes_m = towards_m * (1.0 + snapshot.forecasts[meeting.who].top_m_s / speed_m_s)
         late_m = np.maximum(late_m, np.minimum(closes_m + STOPS_M - meeting.away_m, closes_m))
         late_m[towards_m > max(away_m - body.radius_m - HELD_M, 0.5 * away_m, GAP_M)] = math.inf
@@ -260,6 +268,18 @@ def _price(bays: Bays, meetings: Sequence[Meeting], snapshot: Snapshot, body: St
 
     bays = Bays(bays.places, bays.lacks_m + _find_room_for_teammates(bays.places, meetings[0], snapshot, body))
     return price_bays(bays, drives_m + turn_m * is_behind + LATE_WEIGHT * late_m, body.ground_m, snapshot.teammates)
+
+
+def _measure_run_ups_m(places: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats:
+    """How far (n,) a robot with a footprint drives towards each bay (n, 2) on its lane; inf for other bays.
+
+    It aims a whole run-up ahead, but stops as soon as it is on the lane. So it does not give up a pull-over half-way.
+    """
+    lane = snapshot.narrows.find_lanes(snapshot.position)
+    if body.outline is None or not lane.exist[0]:
+        return np.full(len(places), math.inf)
+    own_m, *aside_m = np.abs((np.vstack([snapshot.position, places]) - lane.places[0]) @ lane.inwards[0])
+    return np.where(np.less(aside_m, ON_LANE_M), own_m / RUN_UP_SLOPE, math.inf)
 
 
 def _find_room_for_teammates(places: Floats, meeting: Meeting, snapshot: Snapshot, body: SteeredBody) -> Floats:

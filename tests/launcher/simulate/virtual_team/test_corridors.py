@@ -82,7 +82,6 @@ def test_a_person_gets_out_of_a_dead_end_past_two_robots_that_then_follow_again(
     assert any(one[-1, 1] > 8.0 for one in tracks), "one follows round the corner"
 
 
-@pytest.mark.xfail(reason="the Jackal misses its lane by 6 cm, and needs two steps back to turn: a hold-up of 11 s")
 def test_a_person_steps_into_the_lane_from_a_side_door():
     """One robot's post is right before the door, and the other's is on the person's way out."""
     scene = stage("side", 1.2)._replace(starts=[(15.45, 4.0), (12.5, 4.0)], goals=[EXIT], duration_s=24.0)
