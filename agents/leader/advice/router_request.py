@@ -91,7 +91,10 @@ def ask_for_router(now: AdviceSnapshot) -> str:
     is_at_end = is_weak or has_failed
     if is_at_end and not (request and is_placed and _will_robots_help(request)):
         return "the person's link reaches no farther"
-    if request and (is_placed or request.is_stepped) and not robots_follow and _is_best_spot(now, request):
+
+    # Nor does it know the next post of a spare that is driving close by.
+    has_spare = robots_follow or (now.spares > 0 and request is not None and _is_robot_coming(request))
+    if request and (is_placed or request.is_stepped) and not has_spare and _is_best_spot(now, request):
         return "the person's link will end ahead"
 
     is_new = now.now_s < now.unasked_s + LEAST_SHOWN_S
@@ -105,13 +108,18 @@ def _best_db(request: AdviceRequest, positions: Floats, after_s: float) -> Float
     return np.asarray(request.belief.between(radios, positions).sure_db.max(axis=0))
 
 
-def _will_robots_help(request: AdviceRequest) -> bool:
-    """Whether a moving robot is near the person, or the robots will soon raise the margin where the person is."""
-    here = np.array([request.position])
+def _is_robot_coming(request: AdviceRequest) -> bool:
+    """Whether a moving robot can reach the person within :data:`ROBOTS_HELP_S`."""
     apart_m = request.links.sight.space.distance_m
     reach_m = ROBOTS_HELP_S * request.robot_speed_m_s
-    if any(one.speed_m_s and apart_m(one.path[0], request.position) < reach_m for one in request.members):
+    return any(member.speed_m_s and apart_m(member.path[0], request.position) < reach_m for member in request.members)
+
+
+def _will_robots_help(request: AdviceRequest) -> bool:
+    """Whether a moving robot is near the person, or the robots will soon raise the margin where the person is."""
+    if _is_robot_coming(request):
         return True
+    here = np.array([request.position])
     return bool(_best_db(request, here, ROBOTS_HELP_S)[0] >= _best_db(request, here, 0.0)[0] + AMPLE_DB - GOOD_DB)
 
 

@@ -490,3 +490,25 @@ def test_the_planners_expect_a_person_who_is_leaving_on_the_way_out(roadmap):
         outward.append((chances @ (paths[:, 1, 0] < 18.0), weights @ (spots.places[:, 1] < 8.0)))
     (forecast, demand), (told_forecast, told_demand) = outward
     assert told_forecast > max(0.8, 2.0 * forecast) and told_demand > max(0.8, demand)
+
+
+@pytest.mark.parametrize(("spares", "router"), [(0, "spare"), (1, None)])
+def test_the_map_spends_no_router_while_a_spare_robot_drives_close_by(roadmap, spares, router):
+    """The person is at the corner, and the robot's present post does not reach far round it."""
+    track = ParticleTrack(0.0, np.tile((22.0, 1.5), (40, 1)), np.tile((0.5, 0.0), (40, 1)), is_stepped=True)
+    request = AdviceRequest(
+        person=Target(name="agent", track=track),
+        walked_m=0.0,
+        pace=1.0,
+        reacts_s=0.9,
+        robot_speed_m_s=2.0,
+        members=[MemberCourse((BASE,)), MemberCourse(((14.5, 1.5), (6.5, 1.5)), 2.0, "robot1")],
+        links=roadmap.briefing.radio.nominal_links(CORNER),
+    )
+    breaks = BreaksAhead(roadmap, roadmap.team.first_person)
+    breaks.forecast_paths = lambda _, along_m: (
+        walk(np.array([(22.0, 1.5), POST, (22.5, 19.0)]), along_m)[None],
+        np.ones(1),
+    )
+    now = AdviceSnapshot(now_s=0.0, breaks=breaks, request=request, margin_db=30.0, router="spare", spares=spares)
+    assert choose_advice(now).put_down == router
