@@ -42,6 +42,10 @@ TURN_SHARE: Final = 0.4
 """Share of its heading error that a robot corrects in each period. The robot turns more slowly than that if it needs
 more time to stop turning."""
 
+BRISK_S: Final = 0.5
+"""A *brisk* robot reaches its greatest turning rate within this time. It corrects a small error by the whole
+:data:`TURN_SHARE`. A more sluggish robot would swing to and fro in a narrow door, so it corrects a smaller share."""
+
 
 @kernel
 def sample_aims(state: BodyState, dynamics: Dynamics, kept: Floats, ways: Grid, draws: Floats) -> Floats:
@@ -211,7 +215,7 @@ def roll_out(
     is_nimble = dynamics.brake_m_s2 == math.inf
     period_s = max(dynamics.period_s, STEP_S)  # with fewer commands, each has to be gentler
     turn_hz = TURN_SHARE / period_s
-    if room.box.side_m >= room.box.radius_m:  # a disc needs no exact heading beside a wall, so it turns calmly
+    if dynamics.turning_rad_s > BRISK_S * dynamics.turn_gain_rad_s2:
         turn_hz = min(turn_hz, dynamics.turn_gain_rad_s2 / dynamics.turning_rad_s)
     change_rad_s = dynamics.turn_gain_rad_s2 * period_s
 

@@ -46,7 +46,7 @@ from planning.steering.costs import (
     measure_way_left,
 )
 from planning.steering.narrows import WALL_SPARE_M
-from planning.steering.rollouts import MOMENT_S, MOMENTS, STEP_S
+from planning.steering.rollouts import BRISK_S, MOMENT_S, MOMENTS, STEP_S
 from planning.steering.routes import Room
 from planning.steering.window import interpolate
 from planning.world.doorways import PASSES_M, is_in_door
@@ -83,9 +83,9 @@ SWERVE_STEPS = 13
 MOST_SWERVE: Final = 0.4
 """Swerving counts up to this share of the greatest turning rate. Otherwise a robot would turn the long way round."""
 
-MOST_SWERVE_M: Final = 0.2
-"""The greatest swerve counts for no longer than the robot needs for this distance at its top speed, and all turns are
-cheaper in proportion. Otherwise a fast robot that turns sluggishly would shun the turns that it needs most."""
+BRISK_COSTS_S: Final = 0.25
+"""The turns of a brisk robot (:mod:`planning.steering.rollouts`) cost as if it reached its greatest rate within this
+time. Otherwise a Jackal would shun the turns that it needs at doors and in corridors."""
 
 FACING_COST = 0.25
 """An escort's cost when its heading is at right angles to the direction to its goal."""
@@ -317,9 +317,12 @@ def swerving(rollouts: Rollouts) -> Floats | None:
 
     both_ways_rad_s, gained_rad_s = measure_swerving(rollouts.tracks, SWERVE_STEPS, rollouts.turned_rad_s)
     share = 1.0 if rollouts.snapshot.task.escorts else abs(rollouts.snapshot.state.speed_m_s) / body.top_m_s
-    most_rad_s = MOST_SWERVE * body.dynamics.turning_rad_s
-    both_ways_rad_s = np.minimum(both_ways_rad_s, most_rad_s)
-    gain_rad_s2 = max(body.dynamics.turn_gain_rad_s2, most_rad_s * body.top_m_s / MOST_SWERVE_M)
+    turning_rad_s = body.dynamics.turning_rad_s
+    both_ways_rad_s = np.minimum(both_ways_rad_s, MOST_SWERVE * turning_rad_s)
+
+    gain_rad_s2 = body.dynamics.turn_gain_rad_s2
+    if turning_rad_s <= BRISK_S * gain_rad_s2:
+        gain_rad_s2 = max(gain_rad_s2, turning_rad_s / BRISK_COSTS_S)
     return np.asarray((SWERVE_COST * both_ways_rad_s + share * SHARP_TURN_COST * gained_rad_s) / gain_rad_s2)
 
 
