@@ -376,7 +376,7 @@ def near_wall(rollouts: Rollouts) -> Floats:
 
 
 def off_lane(rollouts: Rollouts) -> Floats | None:
-    """The cost of being beside a lane, towards the corridor's middle: LANE_COST * mean distance from the lane.
+    """The cost of being on a lane, towards the corridor's middle: LANE_COST * mean distance from the lane.
 
     The term does not apply while a robot turns round. It grows with ``haste`` while a person comes.
     """
@@ -558,10 +558,11 @@ def caught_in_corridor(rollouts: Rollouts) -> Floats | None:
 
 
 def behind_door(rollouts: Rollouts) -> Floats | None:
-    """The cost of closing up to a teammate that is slow at a door: DOORWAY_COST * depth.
+    """The cost of closing up to a teammate that is slow at a door or beside a lane: DOORWAY_COST * depth.
 
     The area to leave free reaches ``BACKS_M`` beyond the teammate. A robot with a footprint may have to back out of a
-    door. Any robot crawls at the door's mouth while a person is hidden, who may come back and has to get past both.
+    door. In a narrow corridor, it may have to turn round, and then needs a run-up to its lane. Any robot crawls at a
+    door's mouth while a person is hidden, who may come back and has to get past both.
     """
     snapshot = rollouts.snapshot
     body = rollouts.body
@@ -574,9 +575,11 @@ def behind_door(rollouts: Rollouts) -> Floats | None:
     for mate in (one for one in snapshot.teammates if one.goes_first):
         x, y = mate.intention[0].tolist()
         is_slow = math.dist((x, y), mate.intention[-1]) < BACKS_M
+        is_tight = body.outline is not None and (is_slow or mate.is_slowed)
+        needs_run_up = is_tight and snapshot.narrows.find_lanes((x, y)).exist[0]
         may_back_out = is_slow and body.outline is not None and is_in_door(snapshot.floor.possible, (x, y))
         crawls = is_hidden and (is_slow or mate.is_slowed) and not find_clear(mate.intention, mouths, 0.0).all()
-        if may_back_out or crawls:
+        if may_back_out or needs_run_up or crawls:
             discs.append((x, y, x, y, body.ground_m + mate.ground_m + BACKS_M))
     return DOORWAY_COST * measure_depths(rollouts.tracks, np.array(discs), STAYS_MOMENT) if discs else None
 
