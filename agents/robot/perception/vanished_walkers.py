@@ -27,7 +27,7 @@ from agents.robot.perception.scan_view import ScanView
 from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Bools, Floats
 from planning.guard.body import Body
-from planning.guard.scene import Hazard, ScanScene
+from planning.guard.scene import NOWHERE, Hazard, ScanScene
 from planning.mapping.moved_hits import find_near
 from planning.segments import gaps_to_capsules
 
@@ -119,7 +119,7 @@ class VanishedWalkers:
             if mover.seen_s == sweep.time_s:
                 self._note_sighting(walker, step, near)
             elif not walker.is_missing:
-                walker.vanishing = self._note_vanishing(step, near)
+                walker.vanishing = self._note_vanishing(step, near, mover.hits)
             walker.is_missing = mover.seen_s < sweep.time_s
 
         reach_m = self._touch_m + body.stopping_m(body.top_m_s) + WALKS_M_S * (body.stands_after_s + SWEEP_S)
@@ -173,13 +173,19 @@ class VanishedWalkers:
             self._note_vanishing(farthest._replace(velocity=before), near)
             steps.clear()
 
-    def _note_vanishing(self, step: _Step, near: Vicinity) -> _Vanishing:
-        """Remember a walker's last step. The vanishing has no corners unless that step has led behind one."""
+    def _note_vanishing(self, step: _Step, near: Vicinity, last_hits: Floats = NOWHERE) -> _Vanishing:
+        """Remember a walker's last step. The vanishing has no corners unless that step has led behind one.
+
+        The velocity lags behind a walker who turns aside. So ``last_hits`` (h, 2) at the edge of a shadow count too.
+        """
         x, y = step.position.tolist()
         u, v = (step.position + NEXT_STEPS_S * step.velocity).tolist()
         edges = near.shadow_edges(math.dist((x, y), near.position) + DOOR_M)
         within_m = RADIUS_M if near.sees(step.position[None])[0] else SWEPT_M
-        is_passed = (gaps_to_capsules(x, y, u, v, edges) < within_m) & (np.hypot(*step.velocity) < JUMPS_M_S)
+        is_passed = gaps_to_capsules(x, y, u, v, edges) < within_m
+        for hit_x, hit_y in last_hits.tolist():
+            is_passed |= gaps_to_capsules(hit_x, hit_y, hit_x, hit_y, edges) < RADIUS_M
+        is_passed &= np.hypot(*step.velocity) < JUMPS_M_S
 
         corners = np.ascontiguousarray(near.floor.corners[:, 1])
         corners = corners[find_near(corners, edges[is_passed, :2].copy(), DOOR_M)]

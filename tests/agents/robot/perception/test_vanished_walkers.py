@@ -74,6 +74,12 @@ def test_two_people_who_swap_places_at_the_corner_are_not_one_who_turns_back():
     assert hazards_after(3.4, TURNS, comes_out)
 
 
+def test_a_walker_who_vanishes_beside_the_shadow_has_turned_into_it():
+    along_its_edge = walk((0.0, 3.33, 0.355), (1.7, 5.33, 1.29))
+    (hazard,) = hazards_after(2.3, along_its_edge)
+    assert hazard.places.tolist() == [[*CORNER]]
+
+
 def test_a_body_that_vanishes_in_the_open_has_gone_behind_no_corner():
     phantom = walk((0.0, 5.5, -0.6), (1.2, 3.9, -0.6))
     assert not hazards_after(2.0, phantom)
