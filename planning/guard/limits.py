@@ -31,6 +31,10 @@ of its path."""
 UNSEEN_M_S: Final = 0.3
 """Greatest speed over floor that the scans have not shown free. It is capped at half of the robot's top speed."""
 
+SWING_M_S: Final = 0.18
+"""Greatest speed at which a turning corner swings beside possible legs. Somebody who stands there may set off at any
+moment, and the scans need several tenths of a second to show that."""
+
 BACKS_M = 1.0
 """Greatest distance that a robot backs out *blindly*, which means without a view to the rear."""
 
@@ -102,6 +106,8 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     if len(seen.fringes):
         is_clear = keep_clear(tracks, scene.body.box, seen.fringes, Margin(0.0))
         yield Permit(is_clear | (np.abs(tracks.told_m_s) <= CRAWL_M_S))
+    if seen.has_legs_beside and scene.body.outline is not None:
+        yield Permit(_swing_gently(tracks, scene.body.outline.radius_m))
     for hazard in seen.passers_by:
         yield _spare(hazard, scene, tracks)
 
@@ -204,6 +210,12 @@ def door_margin(body: Body, full_m: float, slack_m: float) -> Margin:
 
 def _in_door(scene: Scene, margin_m: float) -> Margin:
     return door_margin(scene.body, margin_m + scene.motion.astray_m, scene.door_slack_m)
+
+
+def _swing_gently(tracks: StoppingTracks, radius_m: float) -> Bools:
+    """On which tracks (n, SPEEDS) with headings the corners of a robot swing no faster than :data:`SWING_M_S`."""
+    swings_m = radius_m * np.abs(np.diff(tracks.headings_rad))
+    return np.asarray((swings_m <= SWING_M_S * np.diff(tracks.times_s) + 1e-9).all(axis=2))
 
 
 def _spare(hazard: Hazard, scene: Scene, tracks: StoppingTracks) -> Permit:

@@ -87,6 +87,8 @@ class ScanScene(NamedTuple):
     frames: Floats = NO_CAPSULES
     """(n, 5): discs around hits on door leaves, and on objects that protrude from walls. In a narrow door, the robot
     may come nearer to these discs by :attr:`Scene.door_slack_m`."""
+    has_legs_beside: bool = False
+    """Whether something stands within a step of the robot that may be somebody's legs."""
 
 
 class FlightEntry(NamedTuple):

@@ -9,7 +9,8 @@ A *hit* is a point of a scan. A *mover* is a body in the scans that may move
   there, even if its rays return no echo. This rule does not apply in a building with several storeys.
 - Rays that return no echo even while the robot turns past walls are *dead*.
 - Anything that stands more than 5 cm in front of a mapped wall, such as a radiator, gets the margin of an obstacle.
-- An unmapped obstacle that is 0.05 to 0.5 m wide may be legs, so the robot keeps at least 0.18 m from it.
+- An unmapped obstacle that is 0.05 to 0.5 m wide may be legs, so the robot keeps at least 0.18 m from it. A robot
+  with a footprint also turns only slowly beside it.
 """
 
 from __future__ import annotations
@@ -50,6 +51,9 @@ from protocol.messages import Point
 OVERHANG_M: Final = 0.15
 """The body of somebody who stands reaches this far beyond their shins."""
 
+BESIDE_M: Final = 0.45
+"""Somebody who stands within this distance of a robot's disc can reach it before the scans show that they move."""
+
 WEARER_M: Final = 7.0
 """A robot follows movers up to this distance if the person wears a tag. Within about this range of the tag, the robot
 has to crawl past every door, unless its scanner shows the person elsewhere."""
@@ -82,6 +86,7 @@ class ScanReading(NamedTuple):
     fringes: Floats = NO_CAPSULES
     sighted_m_s: float = math.inf
     frames: Floats = NO_CAPSULES
+    has_legs_beside: bool = False
 
 
 class ScanView(ScanMemory):
@@ -209,7 +214,14 @@ class ScanView(ScanMemory):
         sighted_m_s = math.inf if sweep.reach_m is None else body.sighted_m_s(sweep.reach_m, self._rate_hz)
         # A robot that does not rely on its scanner drives over unseen floor by the map.
         unseen, blind = (NOWHERE, NOWHERE) if self.is_narrow else (unseen, self._find_blind(sweep, body))
-        return ScanReading(walls, slack_m, hits, things, unseen, blind, fringes, sighted_m_s, frames)
+        has_legs = body.outline is not None and self._has_legs_beside(sweep, body)
+        return ScanReading(walls, slack_m, hits, things, unseen, blind, fringes, sighted_m_s, frames, has_legs)
+
+    def _has_legs_beside(self, sweep: Sweep, body: SteeredBody) -> bool:
+        """Whether possible legs stand within a step of the robot. Legs that have entered the map count too."""
+        is_near = np.hypot(*(sweep.loose - sweep.origin - sweep.to_centre).T) < body.radius_m + BESIDE_M
+        near = sweep.loose[is_near]
+        return bool((find_legs(near, sweep.loose[~is_near], sweep.origin) & ~self._door.find_leaf(near)).any())
 
     def _find_blind(self, sweep: Sweep, body: SteeredBody) -> Floats:
         """Floor (b, 2) where the scanner has no working rays. A real scanner's field may be narrower than stated."""
@@ -248,6 +260,7 @@ class ScanView(ScanMemory):
             reading.fringes,
             reading.sighted_m_s,
             reading.frames,
+            reading.has_legs_beside,
         )
 
     def passers_by(self, persons: Collection[Mover], now_s: float) -> list[Mover]:

@@ -9,7 +9,7 @@ import shapely
 from planning.footprint import Box
 from planning.guard.body import BodyState
 from planning.guard.outlines import HEADING_ERROR_RAD, Margin
-from planning.guard.scene import Motion
+from planning.guard.scene import Motion, ScanScene
 from planning.guard.stopping import track_velocities
 from planning.guard.tracks import keep_clear
 from planning.guard.verdict import turning_s
@@ -57,6 +57,16 @@ def test_a_robot_that_is_too_near_to_a_jamb_turns_away_from_it_slowly():
 
 def test_a_turn_is_slowed_to_what_the_room_allows():
     assert 0.0 < permitted(scene_of(body=LONG, walls=passage(0.55)), 0.0, 3.0)[1] < 3.0
+
+
+def test_a_corner_swings_no_faster_than_a_crawl_beside_legs_that_may_set_off():
+    beside_legs = ScanScene(0.0, has_legs_beside=True)
+    assert 0.0 < permitted(scene_of(body=LONG, scan=beside_legs), 0.0, 3.0)[1] * LONG.radius_m <= 0.2
+    assert permitted(scene_of(body=BODY, scan=beside_legs), 0.0, 3.0)[1] == 3.0
+
+    alone = scene_of(body=LONG, scan=ScanScene(0.0))
+    assert permitted(alone, 0.0, 3.0)[1] == 3.0
+    assert permitted(replace(alone, scan=beside_legs)) == permitted(alone), "it drives straight on as before"
 
 
 @pytest.mark.parametrize(("body", "aside_m", "turns"), [(LONG, 0.5, False), (LONG, 2.0, True), (BODY, 0.5, True)])
