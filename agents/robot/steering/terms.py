@@ -376,7 +376,7 @@ def near_wall(rollouts: Rollouts) -> Floats:
 
 
 def off_lane(rollouts: Rollouts) -> Floats | None:
-    """The cost of being on a lane, towards the corridor's middle: LANE_COST * mean distance from the lane.
+    """The cost of being beside a lane, towards the corridor's middle: LANE_COST * mean distance from the lane.
 
     The term does not apply while a robot turns round. It grows with ``haste`` while a person comes.
     """
@@ -558,7 +558,7 @@ def caught_in_corridor(rollouts: Rollouts) -> Floats | None:
 
 
 def behind_door(rollouts: Rollouts) -> Floats | None:
-    """The cost of closing up to a teammate that is slow at a door or beside a lane: DOORWAY_COST * depth.
+    """The cost of closing up to a teammate that is slow at a door or in a narrow corridor: DOORWAY_COST * depth.
 
     The area to leave free reaches ``BACKS_M`` beyond the teammate. A robot with a footprint may have to back out of a
     door. In a narrow corridor, it may have to turn round, and then needs a run-up to its lane. Any robot crawls at a

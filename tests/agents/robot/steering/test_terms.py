@@ -8,6 +8,7 @@ import numpy as np
 from agents.robot.steering.snapshot import Teammate, standing_at
 from agents.robot.steering.terms import behind_door, in_doorway, near_passer_by, parked_in_door
 from planning.environment import Environment
+from planning.steering.narrows import Narrows
 from planning.steering.rollouts import STEPS
 from planning.world.doorways import find_doors
 from tests.agents.robot.steering.forecasts import walking
@@ -49,18 +50,24 @@ def test_a_robot_stays_out_of_a_door_at_which_the_person_stands_but_follows_them
     assert costs((0.0, -1.3), y=8.1, goal_y=7.0)[0] > 0.0
 
 
-def at_door(places, **snapshot):
-    """Rollouts that stand at some places near the door at (1.25, 6.1)."""
-    possible = Environment(DOOR["outer"], DOOR["holes"])
+WITH_DOOR = Environment(DOOR["outer"], DOOR["holes"])
+"""The door is at (1.25, 6.1), in a corridor of 2.5 m."""
+
+NARROW = Environment([(0.75, 0), (1.75, 0), (1.75, 12), (0.75, 12)])
+
+
+def standing_rollouts(places, possible=WITH_DOOR, **snapshot):
     floor = SimpleNamespace(possible=possible, doors=find_doors(possible))
-    rollouts = rollouts_along_x([0.0] * len(places), floor=floor, position=places[0], **snapshot)
+    walls = possible.walls.reshape(-1, 4)
+    narrows = Narrows.of(np.column_stack([walls, np.zeros(len(walls))]), BODY, 0.2)
+    rollouts = rollouts_along_x([0.0] * len(places), floor=floor, narrows=narrows, position=places[0], **snapshot)
     rollouts.tracks[:, :, :2] = np.array(places)[:, None]
     return rollouts
 
 
 def test_an_escort_does_not_park_at_the_mouth_of_a_door_but_may_drive_through():
     def costs(enough_m):
-        rollouts = at_door([(1.25, 5.6), (1.25, 5.0)], task=SimpleNamespace(escorts="agent"))
+        rollouts = standing_rollouts([(1.25, 5.6), (1.25, 5.0)], task=SimpleNamespace(escorts="agent"))
         route = np.linspace((1.25, 5.6), (1.25, 9.0), 40)
         rollouts.course = SimpleNamespace(path=route, route=route)
         rollouts.enough_m = np.full(3, enough_m)
@@ -70,13 +77,17 @@ def test_an_escort_does_not_park_at_the_mouth_of_a_door_but_may_drive_through():
     assert at_mouth > before == 0.0 and costs(1.0) is None
 
 
-def test_a_follower_leaves_a_metre_behind_a_teammate_that_stands_in_a_door():
-    def costs(y):
+def test_a_follower_leaves_a_metre_behind_a_teammate_that_stands_in_a_door_or_in_a_narrow_corridor():
+    def costs(y, floor=WITH_DOOR):
         mate = Teammate("robot1", standing_at((1.25, y)), BODY.ground_m, True, None, True)
         places = [(1.25, y - 2.0 * BODY.ground_m - gap_m) for gap_m in (0.9, 1.05)]
-        rollouts = at_door(places, teammates=[mate], forecasts={"agent": walking((1.25, 8.0), (0.0, 0.0))})
+        person = {"agent": walking((1.25, 8.0), (0.0, 0.0))}
+        rollouts = standing_rollouts(places, floor, teammates=[mate], forecasts=person)
         rollouts.body = replace(BODY, outline=BODY.box)
         return behind_door(rollouts)
 
     close, clear = costs(6.1)
     assert close > clear == 0.0 and costs(4.5) is None
+
+    close, clear = costs(4.5, NARROW)
+    assert close > clear == 0.0
