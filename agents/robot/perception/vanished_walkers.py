@@ -27,7 +27,7 @@ from agents.robot.perception.scan_view import ScanView
 from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Bools, Floats
 from planning.guard.body import Body
-from planning.guard.scene import NOWHERE, Hazard, ScanScene
+from planning.guard.scene import Hazard, ScanScene
 from planning.mapping.moved_hits import find_near
 from planning.segments import gaps_to_capsules
 
@@ -39,6 +39,9 @@ JUMPS_M_S: Final = 1.5 * WALKS_M_S
 
 NEXT_STEPS_S: Final = 0.5
 """A walker has gone behind a corner if their body reaches the edge of its shadow within this time."""
+
+LOST_EARLY_S: Final = 0.3
+"""The scans can lose a walker this long before the corner hides their centre, because too few rays still hit them."""
 
 SWEPT_M: Final = 0.5
 """The robot's own motion may have moved that edge this far beyond the walker since the last scan."""
@@ -119,7 +122,7 @@ class VanishedWalkers:
             if mover.seen_s == sweep.time_s:
                 self._note_sighting(walker, step, near)
             elif not walker.is_missing:
-                walker.vanishing = self._note_vanishing(step, near, mover.hits)
+                walker.vanishing = self._note_vanishing(step, near, unseen_s=LOST_EARLY_S)
             walker.is_missing = mover.seen_s < sweep.time_s
 
         reach_m = self._touch_m + body.stopping_m(body.top_m_s) + WALKS_M_S * (body.stands_after_s + SWEEP_S)
@@ -170,22 +173,25 @@ class VanishedWalkers:
         before = steps[0].velocity
         if _measure_cos(steps[0], step) < TURNED_COS:
             farthest = max(steps, key=lambda earlier: earlier.position @ before)
-            self._note_vanishing(farthest._replace(velocity=before), near)
+            self._note_vanishing(farthest._replace(velocity=before), near, unseen_s=0.0)
             steps.clear()
 
-    def _note_vanishing(self, step: _Step, near: Vicinity, last_hits: Floats = NOWHERE) -> _Vanishing:
+    def _note_vanishing(self, step: _Step, near: Vicinity, *, unseen_s: float) -> _Vanishing:
         """Remember a walker's last step. The vanishing has no corners unless that step has led behind one.
 
-        The velocity lags behind a walker who turns aside. So ``last_hits`` (h, 2) at the edge of a shadow count too.
+        The velocity lags behind a walker who turns aside. So the nearest shadow counts in any direction, if the walker
+        can have reached it in ``unseen_s``.
         """
         x, y = step.position.tolist()
         u, v = (step.position + NEXT_STEPS_S * step.velocity).tolist()
         edges = near.shadow_edges(math.dist((x, y), near.position) + DOOR_M)
         within_m = RADIUS_M if near.sees(step.position[None])[0] else SWEPT_M
         is_passed = gaps_to_capsules(x, y, u, v, edges) < within_m
-        for hit_x, hit_y in last_hits.tolist():
-            is_passed |= gaps_to_capsules(hit_x, hit_y, hit_x, hit_y, edges) < RADIUS_M
-        is_passed &= np.hypot(*step.velocity) < JUMPS_M_S
+
+        speed_m_s = float(np.hypot(*step.velocity))
+        aside_m = gaps_to_capsules(x, y, x, y, edges)
+        is_passed |= aside_m <= aside_m.min(initial=RADIUS_M + speed_m_s * unseen_s)
+        is_passed &= speed_m_s < JUMPS_M_S
 
         corners = np.ascontiguousarray(near.floor.corners[:, 1])
         corners = corners[find_near(corners, edges[is_passed, :2].copy(), DOOR_M)]

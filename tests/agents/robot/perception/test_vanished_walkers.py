@@ -74,8 +74,10 @@ def test_two_people_who_swap_places_at_the_corner_are_not_one_who_turns_back():
     assert hazards_after(3.4, TURNS, comes_out)
 
 
-def test_a_walker_who_vanishes_beside_the_shadow_has_turned_into_it():
-    along_its_edge = walk((0.0, 3.33, 0.355), (1.7, 5.33, 1.29))
+@pytest.mark.parametrize("aside_m", [0.3, 0.45])
+def test_a_walker_who_vanishes_beside_the_shadow_has_turned_into_it(aside_m):
+    dx, dy = aside_m * np.array([0.423, -0.906])
+    along_its_edge = walk((0.0, 3.2 + dx, 0.627 + dy), (1.7, 5.2 + dx, 1.56 + dy))
     (hazard,) = hazards_after(2.3, along_its_edge)
     assert hazard.places.tolist() == [[*CORNER]]
 
