@@ -53,9 +53,7 @@ TURNS_S: Final = 1.2
 """Time over which a mover's directions are compared."""
 
 TURNED_COS: Final = -0.3
-KEPT_COS: Final = 0.5
-"""A mover has turned back if the cosine between these directions is below the first value, and has kept its direction
-if it is above the second."""
+"""A mover has turned back if the cosine between these directions is below this value."""
 
 SLOW_M_S: Final = 0.5
 """Below this speed, the direction of a mover is noisy."""
@@ -88,8 +86,6 @@ class _Walker:
 
     steps: deque[_Step] = field(default_factory=deque)
     """The sightings of the last :data:`TURNS_S`, the oldest first."""
-    vanishing: _Vanishing | None = None
-    """The mover's last vanishing, until it is clear whether the same walker has come into sight again."""
     is_missing: bool = False
 
 
@@ -122,7 +118,7 @@ class VanishedWalkers:
             if mover.seen_s == sweep.time_s:
                 self._note_sighting(walker, step, near)
             elif not walker.is_missing:
-                walker.vanishing = self._note_vanishing(step, near, unseen_s=LOST_EARLY_S)
+                self._note_vanishing(step, near, unseen_s=LOST_EARLY_S)
             walker.is_missing = mover.seen_s < sweep.time_s
 
         reach_m = self._touch_m + body.stopping_m(body.top_m_s) + WALKS_M_S * (body.stands_after_s + SWEEP_S)
@@ -156,15 +152,7 @@ class VanishedWalkers:
         return any(find_near(mover.hits, points, WALKED_M).any() for points in beside)
 
     def _note_sighting(self, walker: _Walker, step: _Step, near: Vicinity) -> None:
-        """Take a sighting. A mover that changes its direction at a corner may be two people who have swapped places.
-
-        So a mover that was missed for a moment has to walk on as before, and one that turns back counts as vanished.
-        """
-        if (vanishing := walker.vanishing) is not None and step.time_s >= vanishing.step.time_s + TURNS_S:
-            walker.vanishing = None
-            if vanishing in self._vanishings and _measure_cos(vanishing.step, step) > KEPT_COS:
-                self._vanishings.remove(vanishing)
-
+        """Take a sighting. A mover that turns back counts as vanished, as two people may have swapped places."""
         steps = walker.steps
         steps.append(step)
         while steps[0].time_s < step.time_s - TURNS_S:
@@ -176,7 +164,7 @@ class VanishedWalkers:
             self._note_vanishing(farthest._replace(velocity=before), near, unseen_s=0.0)
             steps.clear()
 
-    def _note_vanishing(self, step: _Step, near: Vicinity, *, unseen_s: float) -> _Vanishing:
+    def _note_vanishing(self, step: _Step, near: Vicinity, *, unseen_s: float) -> None:
         """Remember a walker's last step. The vanishing has no corners unless that step has led behind one.
 
         The velocity lags behind a walker who turns aside. So the nearest shadow counts in any direction, if the walker
@@ -195,8 +183,7 @@ class VanishedWalkers:
 
         corners = np.ascontiguousarray(near.floor.corners[:, 1])
         corners = corners[find_near(corners, edges[is_passed, :2].copy(), DOOR_M)]
-        self._vanishings.append(vanishing := _Vanishing(step, corners, np.zeros(len(corners), np.bool_)))
-        return vanishing
+        self._vanishings.append(_Vanishing(step, corners, np.zeros(len(corners), np.bool_)))
 
     def _coming_back(self, vanishing: _Vanishing, scan_age_s: float, body: Body, now_s: float) -> Hazard:
         """The hazard of a walker who has turned round where they vanished, and may be right behind a corner by now."""

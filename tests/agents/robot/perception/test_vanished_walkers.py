@@ -69,6 +69,12 @@ def test_somebody_who_comes_out_does_not_stand_in_for_the_walker_who_has_gone_in
     assert hazards_after(3.6, TURNS, comes_out)
 
 
+def test_nor_does_somebody_who_walks_on_from_there_in_the_same_direction():
+    goes_in = walk((0.0, 3.0, 0.7), (1.2, 4.4, 0.9))
+    walks_on = walk((1.45, 4.7, 0.95), (3.0, 5.9, 1.1))
+    assert hazards_after(3.0, goes_in, walks_on, place=lambda _: (2.0, 0.0))
+
+
 def test_two_people_who_swap_places_at_the_corner_are_not_one_who_turns_back():
     comes_out = walk((0.0, 4.75, 3.9), (3.5, 4.75, -0.65))
     assert hazards_after(3.4, TURNS, comes_out)
