@@ -86,7 +86,8 @@ class _Walker:
 
     steps: deque[_Step] = field(default_factory=deque)
     """The sightings of the last :data:`TURNS_S`, the oldest first."""
-    is_missing: bool = False
+    vanished_s: float = -math.inf
+    """The time of the last sighting after which somebody may have gone."""
 
 
 class VanishedWalkers:
@@ -115,11 +116,15 @@ class VanishedWalkers:
         }
         for mover, walker in self._walkers.items():
             step = _Step(mover.seen_s, np.array(mover.centre), np.array(mover.velocity))
-            if mover.seen_s == sweep.time_s:
+            is_seen = mover.seen_s == sweep.time_s
+            if is_seen:
                 self._note_sighting(walker, step, near)
-            elif not walker.is_missing:
+
+            # A mover that is too wide for one person can stay in sight, although somebody in it goes behind a corner.
+            may_have_gone = not (is_seen and mover.is_one_person(RADIUS_M))
+            if may_have_gone and walker.vanished_s < step.time_s:
+                walker.vanished_s = step.time_s
                 self._note_vanishing(step, near, unseen_s=LOST_EARLY_S)
-            walker.is_missing = mover.seen_s < sweep.time_s
 
         reach_m = self._touch_m + body.stopping_m(body.top_m_s) + WALKS_M_S * (body.stands_after_s + SWEEP_S)
         self._vanishings = [
@@ -167,18 +172,17 @@ class VanishedWalkers:
     def _note_vanishing(self, step: _Step, near: Vicinity, *, unseen_s: float) -> None:
         """Remember a walker's last step. The vanishing has no corners unless that step has led behind one.
 
-        The velocity lags behind a walker who turns aside. So the nearest shadow counts in any direction, if the walker
-        can have reached it in ``unseen_s``.
+        The velocity lags behind a walker who turns aside. So the shadow nearest to their next steps counts too, if a
+        detour of ``unseen_s`` leads there.
         """
-        x, y = step.position.tolist()
-        u, v = (step.position + NEXT_STEPS_S * step.velocity).tolist()
-        edges = near.shadow_edges(math.dist((x, y), near.position) + DOOR_M)
-        within_m = RADIUS_M if near.sees(step.position[None])[0] else SWEPT_M
-        is_passed = gaps_to_capsules(x, y, u, v, edges) < within_m
-
         speed_m_s = float(np.hypot(*step.velocity))
-        aside_m = gaps_to_capsules(x, y, x, y, edges)
-        is_passed |= aside_m <= aside_m.min(initial=RADIUS_M + speed_m_s * unseen_s)
+        x, y = step.position.tolist()
+        u, v = (step.position + (NEXT_STEPS_S + unseen_s) * step.velocity).tolist()
+        edges = near.shadow_edges(math.dist((x, y), near.position) + DOOR_M)
+        gaps_m = gaps_to_capsules(x, y, u, v, edges)
+
+        is_passed = gaps_m < (RADIUS_M if near.sees(step.position[None])[0] else SWEPT_M)
+        is_passed |= gaps_m <= gaps_m.min(initial=RADIUS_M + speed_m_s * unseen_s)
         is_passed &= speed_m_s < JUMPS_M_S
 
         corners = np.ascontiguousarray(near.floor.corners[:, 1])

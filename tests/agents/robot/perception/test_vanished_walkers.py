@@ -80,6 +80,12 @@ def test_two_people_who_swap_places_at_the_corner_are_not_one_who_turns_back():
     assert hazards_after(3.4, TURNS, comes_out)
 
 
+def test_somebody_can_go_behind_the_corner_out_of_a_mover_that_stays_in_sight():
+    goes_in = walk((0.0, 3.0, 0.75), (1.0, 4.25, 0.8), (3.0, 4.25, 3.4))
+    comes_out = walk((0.0, 4.6, 2.6), (2.5, 4.6, -0.65))
+    assert hazards_after(2.4, goes_in, comes_out, place=lambda _: (2.0, 0.0))
+
+
 @pytest.mark.parametrize("aside_m", [0.3, 0.45])
 def test_a_walker_who_vanishes_beside_the_shadow_has_turned_into_it(aside_m):
     dx, dy = aside_m * np.array([0.423, -0.906])
