@@ -120,7 +120,10 @@ def draw_scene(seed: int) -> Scene:
         passer_by = _draw_passer_by(move, layout, rng)
         name += f"; passer-by: {move}"
 
-    robots = tuple(layout.in_corridor(x_m, 0.5) for x_m in (3.5, 2.0)[: rng.integers(1, 3)])
+    # One robot may not reach somebody who starts in the room, beside its door. Such a scenario would be refused.
+    is_beside_door = any(x < OPENING_M and y > layout.corridor_m for x, y in (walk.start for walk in persons))
+    count = max(rng.integers(1, 3), 2 * is_beside_door)
+    robots = tuple(layout.in_corridor(x_m, 0.5) for x_m in (3.5, 2.0)[:count])
     has_tags = bool(rng.random() < 0.25)
     is_by_radio = bool(rng.random() < 0.25)
     name += "; worn tags" * has_tags + "; by radio" * is_by_radio
