@@ -3,6 +3,7 @@
 import pytest
 
 from tests.campaigns.sight import (
+    measure_longest_wait_s,
     measure_lost_s,
     measure_mending_s,
     measure_stuck_s,
@@ -40,3 +41,12 @@ def test_jackals_move_up_round_two_corners_while_the_person_waits(tmp_path):
     x, y = next(trail for trail in trace.trails if trail.role == "tracked_agent").positions.T
     assert ((x < 12.0) & (y > 8.0)).any(), "the person is not stranded"
     assert not figures.failures
+
+
+@pytest.mark.further
+@pytest.mark.xfail(raises=AssertionError, reason="with some seeds, the true Jackal is too slow at the corners")
+def test_jackals_move_up_round_two_corners_within_a_minute_and_without_a_long_wait(tmp_path):
+    for seed in range(5):
+        trace, _ = play(write_stranded(seed, tmp_path, 60.0))
+        x, y = next(trail for trail in trace.trails if trail.role == "tracked_agent").positions[-1]
+        assert x < 12.0 and y > 8.0 and measure_longest_wait_s(trace, 60.0) < 15.0
