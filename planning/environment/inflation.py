@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator
+from functools import lru_cache
 from typing import Protocol
 
 import numpy as np
@@ -58,6 +59,7 @@ class _Walled(Protocol):
     @property
     def is_reflex(self) -> Bools: ...
     def line_of_sight(self, p: ArrayLike, q: ArrayLike) -> bool | Bools: ...
+    def __hash__(self) -> int: ...
 
 
 def choose_pieces(reflex_vertices: int) -> int:
@@ -80,13 +82,18 @@ def inflated_outlines(
     Complexity: for each attempt, one overlay of w convex pieces, O(w log w) when few of them overlap.
     """
     for margin in _MARGINS:
-        grown = shapely.union_all(_grow_walls(environment, radius_m + margin * environment.tolerance_m, per_quarter))
-        left = environment.polygon.difference(grown)
+        left = _shrink(environment, radius_m + margin * environment.tolerance_m, per_quarter)
         if lanes is not None:
             left = left.union(lanes.intersection(environment.polygon))
         component = _choose_component(environment, left, radius_m, containing)
         holes = (hole for hole in component.interiors if not _is_sliver(shapely.Polygon(hole), environment))
         yield component.exterior.coords, [hole.coords for hole in holes]
+
+
+@lru_cache(maxsize=8)  # one radius is asked for with and without lanes, and from several starts
+def _shrink(environment: _Walled, radius_m: float, per_quarter: int) -> BaseGeometry:
+    """All components of the free space that the grown walls leave. Threads share the result, so do not prepare it."""
+    return environment.polygon.difference(shapely.union_all(_grow_walls(environment, radius_m, per_quarter)))
 
 
 def _grow_walls(environment: _Walled, radius: float, per_quarter: int) -> NDArray[np.object_]:

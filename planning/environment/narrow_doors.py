@@ -7,6 +7,7 @@ narrowest gap between these two walls near the arc.
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import Final, NamedTuple
 
 import shapely
@@ -35,10 +36,11 @@ class FloorReach(NamedTuple):
 
     share: float
     """The share of the floor's area that the disc reaches, from 0 to 1."""
-    doors: list[NarrowDoor]
+    doors: tuple[NarrowDoor, ...]
     """The doors that stop the disc, ordered by the area behind them, the largest first."""
 
 
+@lru_cache(maxsize=4)  # a check warns of a door, and then lists all doors
 def find_reach(
     floor: Environment,
     space: Environment,
@@ -59,6 +61,9 @@ def find_reach(
     Complexity: two overlays of the map.
     """
     swept = space.polygon.buffer(1.005 * radius_m + OVERLAP_M, quad_segs=16)
+    touched = swept.buffer(1e-6)
+    walls = floor.polygon.boundary
+
     doors = []
     missed_m2 = 0.0
     for part in shapely.get_parts(floor.polygon.difference(swept)):
@@ -67,20 +72,20 @@ def find_reach(
         missed_m2 += part.area
         if towards is not None and not shapely.intersects_xy(part, *towards):
             continue
-        border = part.boundary.intersection(swept.buffer(1e-6))
+        border = part.boundary.intersection(touched)
         for arc in shapely.get_parts(shapely.line_merge(border)):
             chord = shapely.LineString([arc.coords[0], arc.coords[-1]])
             if chord.length > 2.0 * OVERLAP_M:
-                gap = _narrowest(floor, chord, radius_m)
+                gap = _narrowest(walls, chord, radius_m)
                 doors.append(NarrowDoor((gap.centroid.x, gap.centroid.y), gap.length, part.area))
 
     doors.sort(key=lambda door: (-door.behind_m2, -door.width_m, door.middle))
-    return FloorReach(1.0 - missed_m2 / floor.polygon.area, doors)
+    return FloorReach(1.0 - missed_m2 / floor.polygon.area, tuple(doors))
 
 
-def _narrowest(floor: Environment, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
+def _narrowest(walls: shapely.Geometry, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
     """The shortest line between the walls at the two ends of a chord. Only walls within ``radius_m`` of it count."""
-    walls = shapely.get_parts(shapely.line_merge(floor.polygon.boundary.intersection(chord.buffer(radius_m))))
-    one, other = (int(shapely.distance(walls, shapely.Point(end)).argmin()) for end in chord.coords)
-    gap: shapely.LineString = chord if one == other else shapely.shortest_line(walls[one], walls[other])
+    near = shapely.get_parts(shapely.line_merge(walls.intersection(chord.buffer(radius_m))))
+    first, last = (int(shapely.distance(near, shapely.Point(end)).argmin()) for end in chord.coords)
+    gap: shapely.LineString = chord if first == last else shapely.shortest_line(near[first], near[last])
     return gap

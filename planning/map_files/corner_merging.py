@@ -141,14 +141,20 @@ def _is_clear(
     pb = points[b]
     pc = points[c]
     pd = points[d]
+    left = min(pa[0], pb[0], pc[0], pd[0], p[0])
+    right = max(pa[0], pb[0], pc[0], pd[0], p[0])
+    low = min(pa[1], pb[1], pc[1], pd[1], p[1])
+    high = max(pa[1], pb[1], pc[1], pd[1], p[1])
+
     for v in range(len(points)):
-        if not alive[v]:
+        w = after[v]
+        is_beside = max(points[v, 0], points[w, 0]) < left or min(points[v, 0], points[w, 0]) > right
+        if is_beside or max(points[v, 1], points[w, 1]) < low or min(points[v, 1], points[w, 1]) > high or not alive[v]:
             continue
         if v not in (a, b, c, d) and (
             _holds(pa, pb, p, points[v]) or _holds(pb, pc, p, points[v]) or _holds(pc, pd, p, points[v])
         ):
             return False
-        w = after[v]
         if v in (a, b, c):
             continue
         if w != a and _cross(pa, p, points[v], points[w]):

@@ -100,15 +100,15 @@ def trace(free: Bools) -> list[Ints]:
         while place in steps:
             ring.append(place)
             place += steps.pop(place)
-        points = np.stack([np.array(ring) % stride, np.array(ring) // stride], axis=1)
-        turns = np.any(np.roll(points, -1, axis=0) - points != points - np.roll(points, 1, axis=0), axis=1)
-        rings.append(points[turns])
+        moves = np.diff([ring[-1], *ring, ring[0]])
+        rows, columns = np.divmod(np.array(ring)[moves[:-1] != moves[1:]], stride)
+        rings.append(np.stack([columns, rows], axis=1))
     return sorted(rings, key=_signed_area, reverse=True)
 
 
 def _signed_area(ring: Ints) -> float:
     x, y = ring.T
-    return float(np.sum(x * np.roll(y, -1) - y * np.roll(x, -1))) / 2
+    return float(x[:-1] @ y[1:] - y[:-1] @ x[1:] + x[-1] * y[0] - y[-1] * x[0]) / 2
 
 
 def _corners(cells: Bools) -> Ints:

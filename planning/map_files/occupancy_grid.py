@@ -401,7 +401,7 @@ def _distances_in_strips(cells: Bools) -> Iterator[tuple[slice, Floats]]:
     for first in range(0, len(cells), 256):
         strip = slice(first, first + 256)
         rows = np.arange(first, min(first + 256, len(cells)))[:, None]
-        yield strip, np.hypot(nearest[0, strip] - rows, nearest[1, strip] - columns)
+        yield strip, np.sqrt((nearest[0, strip] - rows) ** 2 + (nearest[1, strip] - columns) ** 2)
 
 
 def _component(free: Bools, cell: tuple[int, int] | None) -> Bools:

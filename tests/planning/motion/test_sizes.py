@@ -50,7 +50,7 @@ def test_placements_behind_a_narrow_door_are_infinitely_far_for_a_wide_robot():
 
 
 def test_the_door_that_stops_a_disc_is_found_with_its_width():
-    assert find_reach(FLOOR, SPACES["small"].environment, 0.2, 0.2) == (1.0, [])
+    assert find_reach(FLOOR, SPACES["small"].environment, 0.2, 0.2) == (1.0, ())
     share, (door,) = find_reach(FLOOR, SPACES["wide"].environment, 0.5, 0.2)
     assert share == pytest.approx(36.0 / 58.96, abs=0.005)
     assert door.width_m == pytest.approx(0.8) and door.middle == pytest.approx((6.1, 3.0), abs=0.11)
