@@ -38,7 +38,7 @@ def check(scenario: ScenarioOrMap) -> None:
 
         check_network_table(file, read[0])
         with busy("Checking ..."):
-            preparation = prepare(file, lambda text: tell(text, err), read)
+            preparation = prepare(file, lambda text: tell(text, err), read, only_checks=True)
         for warning in (*preparation.warnings, *warn_of_corridors(preparation)):
             warn(warning)
         on_network(file, preparation)

@@ -82,7 +82,7 @@ def check_scenario(scenario: str, wait_s: float) -> Iterator[Finding]:
     from launcher.run.live.real_time_factor import simulator_domain
 
     with busy("Checking ..."):
-        preparation = prepare(file, lambda text: tell(text, err), opened.read if opened else None)
+        preparation = prepare(file, lambda text: tell(text, err), opened.read if opened else None, only_checks=True)
     if not keys_fit:
         return
 

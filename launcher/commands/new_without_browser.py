@@ -101,7 +101,7 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
             person = structs.replace(opened.scenario.agent, barometer=False) if team.hosts else opened.scenario.agent
             scenario = with_weak_walk(structs.replace(opened.scenario, agent=person), reach, plan)
             opened = replace(opened, scenario=scenario)
-        preparation = prepare(opened.file, lambda text: tell(text, err), opened.read)
+        preparation = prepare(opened.file, lambda text: tell(text, err), opened.read, only_checks=not walks)
 
     files.write(opened, team.kind, team.agent, hosts=team.hosts)
     for line in (*opened.chosen, *describe_reach(preparation)):

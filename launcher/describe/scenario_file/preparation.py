@@ -127,6 +127,7 @@ def prepare(
     read: tuple[Scenario, Ground] | None = None,
     *,
     asks_policy: bool = True,
+    only_checks: bool = False,
 ) -> Preparation:
     """Read a scenario file and check it against its map.
 
@@ -136,6 +137,8 @@ def prepare(
             majority and the number of voters is even, it also receives the size of that majority.
         read: the scenario and its map, if they have been read.
         asks_policy: whether a user's policy makes its first plan in this process. A faulty policy can end the process.
+        only_checks: whether no mission follows. The default policy then makes no first plan: it refuses no start, and
+            would only build its tables.
 
     Raises:
         ScenarioFault: the scenario, or a place in it, does not fit.
@@ -144,11 +147,11 @@ def prepare(
     scenario, ground = read or read_with_map(file)
     announce = cache(announce)  # so that a second attempt repeats no message
     try:
-        return _prepare(file, announce, scenario, ground, asks_policy)
+        return _prepare(file, announce, scenario, ground, asks_policy, only_checks)
     except ScenarioFault as refusal:
         for assumed, conceded in list_concessions(scenario, has_stairs=ground.environment.building is not None):
             with suppress(ScenarioFault):
-                ready = _prepare(file, announce, conceded, ground, asks_policy)
+                ready = _prepare(file, announce, conceded, ground, asks_policy, only_checks)
                 cause = str(refusal).removeprefix(f"{file}: ")
                 warning = f"Sightline assumes that a Go2 {assumed}, because otherwise {cause}"
                 return replace(ready, warnings=(warning, *ready.warnings))
@@ -156,7 +159,12 @@ def prepare(
 
 
 def _prepare(
-    file: Path, announce: Callable[[str], None], scenario: Scenario, ground: Ground, asks_policy: bool
+    file: Path,
+    announce: Callable[[str], None],
+    scenario: Scenario,
+    ground: Ground,
+    asks_policy: bool,
+    only_checks: bool,
 ) -> Preparation:
     drivers = checked_drivers(file, scenario)
     policy = checked_policy(file, scenario)
@@ -201,8 +209,9 @@ def _prepare(
         raise ScenarioFault(f"{file}: planning.spacing_m: {problem}") from problem
 
     awaits_policy = has_users_policy(mission) and not asks_policy and mission.motion != "stages"
+    cannot_refuse = casting.roadmap.has_default_policy and mission.motion != "stages"
     with blaming_policy(mission):
-        failure = "" if awaits_policy else rehearse_planning(mission, casting)
+        failure = "" if awaits_policy or (only_checks and cannot_refuse) else rehearse_planning(mission, casting)
     if failure:
         raise ScenarioFault(f"{file}: robots.starts: the robots cannot start from there: {failure}")
     if len(mission.voters.voters) % 2 == 0 and not brief(mission).drives_in_parts:
