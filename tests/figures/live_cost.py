@@ -1,4 +1,4 @@
-"""Processor time of teams of real processes beside the baseline commit: that of `rescue`, and one that stands."""
+"""Processor time of a live robot's peer beside the baseline commit, in the demo without its fault."""
 
 from __future__ import annotations
 
@@ -7,19 +7,22 @@ from pathlib import Path
 from statistics import mean
 
 from tests.figures.live_runs import SIGHTLINE, started
-from tests.figures.scenarios import STARTS, field_conditions
+from tests.figures.scenarios import read_tour
 from tests.figures.table import Size, Table, contact_of, judged, percent
 from tests.figures.trees import BASELINE, environment_of, export
 from tests.places import ROOT
+from tests.yardstick.rows import PACKAGED
+
+AIM = 0.6
 
 SETTLED_S = 10.0
 """Mission time from which processor time counts: the team has started, and has taken its first positions."""
 
 TITLES = (
-    "team",
+    "peer",
     f"`{BASELINE}`, cores",
     "this commit, cores",
-    "times cheaper",
+    "ratio",
     "aim",
     f"in contact, `{BASELINE}`, %",
     "this commit, %",
@@ -28,53 +31,36 @@ TITLES = (
 
 def measure(size: Size, folder: Path) -> Table:
     baseline = export(BASELINE, folder / "baseline")
-    rescue = (baseline / "launcher" / "scenarios" / "rescue.toml").read_text(encoding="utf-8")
-    standing = field_conditions("office", *STARTS["office"]).replace('"tour"', '"goals"')
-    cases = (
-        ("`rescue`, before its faults", rescue, 1.25),
-        ("8 peers under field conditions, the person stands", standing, 1.25),
-    )
-    runs = size.count(1)
+    (folder / "team.toml").write_text(read_tour(PACKAGED / "demo.toml").partition("[[faults]]")[0], encoding="utf-8")
+    runs = size.count(2)
     window_s = size.seconds(30.0)
-    rows = []
-    notes = [f"Runs of each team and commit: {runs}, each measured for {window_s:g} s."]
-    for name, text, aim in cases:
-        (folder / "team.toml").write_text(text, encoding="utf-8")
-        found = {baseline: [], ROOT: []}
-        for turn in range(runs):
-            for tree in reversed(found) if turn % 2 else found:
-                found[tree].append(_run(tree, folder, window_s))
-        before, now = (map(mean, zip(*side, strict=True)) for side in found.values())
-        theirs, their_contact, they_are_late = before
-        ours, our_contact, we_are_late = now
-        notes += [
-            f"With {name.split(',')[0]}, {commit} had no deployment after {SETTLED_S:g} s, so the ratio says little."
-            for commit, is_late in ((f"`{BASELINE}`", they_are_late), ("this commit", we_are_late))
-            if is_late
-        ]
-        rows.append(
-            (
-                name,
-                f"{theirs:.3f}",
-                f"{ours:.3f}",
-                f"{theirs / ours:.2f}",
-                judged(f"{aim:g}", met=theirs >= aim * ours),
-                percent(their_contact),
-                percent(our_contact),
-            )
-        )
-    return Table(TITLES, rows, notes)
+
+    measured = {baseline: [], ROOT: []}
+    for turn in range(runs):
+        for tree in reversed(measured) if turn % 2 else measured:
+            measured[tree].append(_run(tree, folder, window_s))
+
+    (theirs, their_contact), (ours, our_contact) = (map(mean, zip(*side, strict=True)) for side in measured.values())
+    row = (
+        "a Jackal of the demo",
+        f"{theirs:.3f}",
+        f"{ours:.3f}",
+        f"{ours / theirs:.2f}",
+        judged(f"{AIM:g}", met=ours <= AIM * theirs),
+        percent(their_contact),
+        percent(our_contact),
+    )
+    return Table(TITLES, [row], [f"Each commit has {runs} runs, which are measured for {window_s:g} s."])
 
 
-def _run(tree: Path, folder: Path, window_s: float) -> tuple[float, float, bool]:
-    """The cores that all peers use together, the share of the run in contact, and whether the team started late."""
+def _run(tree: Path, folder: Path, window_s: float) -> tuple[float, float]:
+    """The mean cores that a robot's peer uses, and the share of the run in contact."""
     command = [*SIGHTLINE, "run", "team.toml", "--duration", str(SETTLED_S + window_s + 1.0)]
     with started(command, folder, environment_of(tree)) as run:
+        robots = [entry["name"] for entry in run.mission["roster"] if entry["role"] == "robot"]
         run.sleep_until(SETTLED_S)
         began_s = time.monotonic()
-        before_s = run.peers_processor_s()
+        before_s = run.processor_s(robots)
         time.sleep(window_s)
-        cores = (run.peers_processor_s() - before_s) / (time.monotonic() - began_s)
-        metrics = run.metrics()
-    first_s = metrics["first_deployment_s"]
-    return cores, contact_of(metrics), first_s is None or first_s > SETTLED_S
+        cores = (run.processor_s(robots) - before_s) / (time.monotonic() - began_s)
+        return cores / len(robots), contact_of(run.metrics())

@@ -8,7 +8,7 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -39,11 +39,12 @@ class LiveRun:
             raise RuntimeError(f"the launcher has no process for {', '.join(sorted(missing))}")
         return {name: found[name] for name in names}
 
-    def peers_processor_s(self) -> float:
-        """Processor time of all peers so far, without the launcher and the simulated radio."""
+    def processor_s(self, names: Iterable[str]) -> float:
+        """Processor time of some peers so far."""
+        peers = self.peers()
         ticks = 0
-        for peer in self.peers().values():
-            fields = Path(f"/proc/{peer}/stat").read_text().rpartition(")")[2].split()
+        for name in names:
+            fields = Path(f"/proc/{peers[name]}/stat").read_text().rpartition(")")[2].split()
             ticks += sum(map(int, fields[11:13]))  # utime and stime, of all its threads
         return ticks / os.sysconf("SC_CLK_TCK")
 

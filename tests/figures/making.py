@@ -29,12 +29,12 @@ OF_THESIS = ("thesis", "ellipsoid")
 WRITTEN = (*TABLES, *OF_THESIS)
 """These tables are printed with their aims, and written into the manual without them."""
 
-RATIOS = ("simulation-cost", "live-cost", "growth", "start")
-"""The tables that compare costs: with an earlier commit, or with a smaller mission."""
+RATIOS = ("simulation-cost", "live-cost", "command-cost", "start")
+"""The tables that compare costs with those of one earlier commit."""
 
 ONLY_PRINTED = (
     "references", "evidence", "building", "crews", "storeys", "fleet", "batteries",
-    "faults", "data", "traffic", "demo", "speed", "training-speed", *RATIOS,
+    "faults", "data", "traffic", "demo", "speed", "training-speed", "growth", *RATIOS,
 )  # fmt: skip
 """The tables for developers, which `make bench` prints."""
 

@@ -51,7 +51,7 @@ radius_m = 0.17
 
 
 def read_tour(file: Path) -> str:
-    """The scenario of one of the `TOURS`, for any folder."""
+    """The text of a scenario whose map is a file, for any folder."""
     return file.read_text(encoding="utf-8").replace('map = "', f'map = "{file.parent}/')
 
 

@@ -137,6 +137,7 @@ def test_contact_and_timed_missions_are_those_that_a_user_simulates(tmp_path):
     assert ideal.driven_m != pytest.approx(field.driven_m)
     assert timed.metrics["total_distance_m"] == pytest.approx(expected.total_distance_m)
     assert contact_of(timed.metrics) == pytest.approx(share)
+    assert 0.0 < 4.0 * timed.standing_cores < timed.processor_s
     table = references.tabulate(found, 4.0)
     assert table.rows[0][:3] == (references.FIELD, "1", f"{100 * share:.1f}")
     assert {len(row) for row in table.rows} == {len(table.titles)}
@@ -148,7 +149,7 @@ def test_costs_are_compared_by_their_means_and_contact_pair_by_pair():
 
     pairs = [(mission(10.0, 0.90), mission(2.0, 0.91)), (mission(14.0, 0.80), mission(6.0, 0.83))]
     # The differences are 1 and 3 points: a standard error of 1, and Student's t for one degree of freedom is 12.7.
-    assert compare(pairs) == ("12.0", "4.0", "3.00", "1.25: met", "85.0", "87.0", "+2.0 ± 12.7")
+    assert compare(pairs) == ("12.0", "4.0", "0.33", "0.5: met", "85.0", "87.0", "+2.0 ± 12.7")
 
 
 def test_a_leader_that_is_killed_or_leads_to_the_end_is_not_lost():

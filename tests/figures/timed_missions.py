@@ -27,6 +27,10 @@ class TimedMission:
     peak_mb: float
     """The most memory that the process has held so far."""
     metrics: dict
+    standing_cores: float | None = None
+    """Processor time of a robot for each second in which it stands; None if no robot stands."""
+    driving_cores: float | None = None
+    """The same for each second in which it drives."""
 
 
 @contextmanager

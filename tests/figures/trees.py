@@ -9,7 +9,7 @@ from pathlib import Path
 from tests.figures.table import MissingInput
 from tests.places import ROOT
 
-BASELINE = "afe5d3ba"
+BASELINE = "ba1a3492"
 
 ONE_THREAD = {"OMP_NUM_THREADS": "1", "OPENBLAS_NUM_THREADS": "1", "NUMBA_NUM_THREADS": "1"}
 """Idle threads of the numerical libraries would count as processor time."""

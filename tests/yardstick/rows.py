@@ -78,13 +78,13 @@ _DEATHS_AT = (0.4, 0.8)
 
 _WITH_STEPS = _find("steps_floor11"), _find("steps_floor12_as_it_is")
 
-_IPA = "ipa_room_segmentation/common/files/test_maps of github.com/ipa320/ipa_coverage_planning"
+IPA = "ipa_room_segmentation/common/files/test_maps of github.com/ipa320/ipa_coverage_planning"
 
 FETCHED = {
     SCENARIOS / "steps_hospital.toml": Fetched("maps/grids/hospital.yaml", is_traced=False),
     SCENARIOS / "steps_hotel.toml": Fetched("maps/buildings/hotel.building.yaml", is_traced=True),
-    SCENARIOS / "jackals_NLB.toml": Fetched("maps/grids/NLB.png", is_traced=True, source=_IPA),
-    SCENARIOS / "jackals_office_h.toml": Fetched("maps/grids/office_h.png", is_traced=True, source=_IPA),
+    SCENARIOS / "jackals_NLB.toml": Fetched("maps/grids/NLB.png", is_traced=True, source=IPA),
+    SCENARIOS / "jackals_office_h.toml": Fetched("maps/grids/office_h.png", is_traced=True, source=IPA),
 }
 """The scenarios on other people's floors."""
 
