@@ -18,10 +18,13 @@ FIGURES = $(ONLY) $(if $(SCALE),--scale $(SCALE))
 PAGE_TESTS := tests/launcher/watch/console/page
 PAGE_TOOLS := .venv/page
 
+# What builds the manual's site. It needs none of Sightline's libraries.
+SITE_TOOLS := .venv-site
+
 # Whoever forbids Python to keep bytecode has each of dozens of processes compile all packages anew: 3 s of work.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo test test-long test-ros lint lint-page bench yardstick figures takeover air gazebo chaos chaos-short fuzz docs lock clean
+.PHONY: demo test test-long test-ros lint lint-page bench yardstick figures takeover air gazebo chaos chaos-short fuzz docs site lock clean
 
 demo: $(READY)
 	$(BIN)/sightline demo
@@ -122,10 +125,17 @@ fuzz: $(DEVELOPED)
 		else echo "atheris is not installed: no guided inputs"; fi
 
 docs: $(DEVELOPED)
+	@$(INSTALL) --no-deps --require-hashes --requirement docs/site/graphviz.lock
 	$(BIN)/python -m protocol.schemas docs/reference/messages
-	$(BIN)/python -m protocol.state_diagrams
+	$(BIN)/python -m docs.site.election_diagram
 	$(BIN)/python -m launcher.describe.scenario_file.reference docs/reference/scenario_keys.md
 	$(BIN)/python -m launcher.python_reference docs/reference/python.md
+
+# The manual as a site with search. A dead link fails.
+site: $(SITE_TOOLS)/.ready
+	rm -rf build/site
+	$(SITE_TOOLS)/bin/sphinx-build --quiet --fail-on-warning --fresh-env --conf-dir docs/site --doctree-dir build/doctrees . build/site
+	@echo "Open build/site/index.html in a browser."
 
 # Needs uv (`pip install uv`); the locks hold hashes for every platform and Python >= 3.11.
 lock:
@@ -137,6 +147,10 @@ lock:
 	uv pip compile --universal --python-version 3.11 --generate-hashes --no-header --no-emit-index-url \
 		--no-annotate --constraint requirements.lock --group router --group build \
 		-o launcher/run/hosts/services/router.lock
+	uv pip compile --universal --python-version 3.11 --generate-hashes --no-header --no-emit-index-url \
+		--no-annotate --group site -o docs/site/requirements.lock
+	printf 'pygraphviz>=2\n' | uv pip compile --universal --python-version 3.11 --no-deps --generate-hashes --no-header \
+		--no-emit-index-url --no-annotate - -o docs/site/graphviz.lock
 	printf 'filterpy\ncodac\n' | uv pip compile --universal --python-version 3.11 --no-deps --generate-hashes --no-header \
 		--no-emit-index-url --no-annotate - -o tests/benchmarks/references.lock
 	printf 'atheris==3.0.0\n' | uv pip compile --universal --python-version 3.11 --no-deps --generate-hashes --no-header \
@@ -160,6 +174,11 @@ $(DEVELOPED): $(READY) requirements-dev.lock
 	@$(INSTALL) --require-hashes --requirement requirements-dev.lock
 	@touch $(DEVELOPED)
 
+$(SITE_TOOLS)/.ready: docs/site/requirements.lock
+	@$(PYTHON) -m venv --clear $(SITE_TOOLS)
+	@$(SITE_TOOLS)/bin/python -m pip install --quiet --disable-pip-version-check --no-compile --require-hashes --requirement $<
+	@touch $@
+
 $(PAGE_TOOLS)/.ready: $(PAGE_TESTS)/package-lock.json | $(READY)
 	@mkdir -p $(PAGE_TOOLS)
 	@cp $(PAGE_TESTS)/package.json $(PAGE_TESTS)/package-lock.json $(PAGE_TOOLS)
@@ -167,4 +186,4 @@ $(PAGE_TOOLS)/.ready: $(PAGE_TESTS)/package-lock.json | $(READY)
 	@touch $@
 
 clean:
-	rm -rf .venv build dist *.egg-info .mypy_cache .pytest_cache .ruff_cache .hypothesis
+	rm -rf .venv $(SITE_TOOLS) build dist *.egg-info .mypy_cache .pytest_cache .ruff_cache .hypothesis

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
+from xml.etree import ElementTree
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from protocol import state_diagrams
 from protocol.core import Note, PeerSaid, Persist, Say, Tick, TickAt, Written
 from protocol.election.election import (
     LARGEST_LEAP,
@@ -22,6 +22,7 @@ from protocol.election.election_states import TRANSITIONS, ElectionOccurrence, S
 from protocol.election.obedience import Obeys, ObeysNobody
 from protocol.election.promises import decode_promise
 from protocol.messages import Envelope, LastHeard, Term, Vote, VoteRequest, Warrant, decode, encode
+from tests.places import ROOT
 from tests.protocol.election.one_voter import (
     asked,
     candidate_with_votes,
@@ -229,9 +230,12 @@ def test_the_table_names_every_state_and_reaches_each() -> None:
     assert {occurrence for row in TRANSITIONS.values() for occurrence in row} == set(ElectionOccurrence)
 
 
-@pytest.mark.parametrize("page", state_diagrams.PAGES, ids=lambda page: page.name)
-def test_the_diagrams_in_the_documents_are_made_from_the_tables(page: state_diagrams.Page) -> None:
-    text = page.file.read_text(encoding="utf-8")
-    assert text == state_diagrams.with_diagram(page, text), (
-        "run `python -m protocol.state_diagrams` and commit the result"
-    )
+def test_the_diagram_of_the_manual_shows_the_transitions_of_the_table() -> None:
+    picture = ElementTree.parse(ROOT / "docs" / "pictures" / "election.svg")
+    drawn = {" ".join("".join(edge.itertext()).split()) for edge in picture.iterfind(".//*[@class='edge']")}
+
+    assert drawn == {
+        f"{before.value}->{after.value} {occurrence.value}"
+        for before, row in TRANSITIONS.items()
+        for occurrence, after in row.items()
+    }, "run `make docs`, and commit the picture"
