@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import Final, NamedTuple
 
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.environment.environment import Environment
 
@@ -83,7 +84,7 @@ def find_reach(
     return FloorReach(1.0 - missed_m2 / floor.polygon.area, tuple(doors))
 
 
-def _narrowest(walls: shapely.Geometry, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
+def _narrowest(walls: BaseGeometry, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
     """The shortest line between the walls at the two ends of a chord. Only walls within ``radius_m`` of it count."""
     near = shapely.get_parts(shapely.line_merge(walls.intersection(chord.buffer(radius_m))))
     first, last = (int(shapely.distance(near, shapely.Point(end)).argmin()) for end in chord.coords)
