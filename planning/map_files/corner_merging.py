@@ -149,7 +149,8 @@ def _is_clear(
     for v in range(len(points)):
         w = after[v]
         is_beside = max(points[v, 0], points[w, 0]) < left or min(points[v, 0], points[w, 0]) > right
-        if is_beside or max(points[v, 1], points[w, 1]) < low or min(points[v, 1], points[w, 1]) > high or not alive[v]:
+        is_above_or_below = max(points[v, 1], points[w, 1]) < low or min(points[v, 1], points[w, 1]) > high
+        if is_beside or is_above_or_below or not alive[v]:
             continue
         if v not in (a, b, c, d) and (
             _holds(pa, pb, p, points[v]) or _holds(pb, pc, p, points[v]) or _holds(pc, pd, p, points[v])
