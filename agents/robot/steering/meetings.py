@@ -44,7 +44,14 @@ HOLDS_S: Final = 1.0
 """Time for which a robot still expects a person after they last approached it."""
 
 PATIENCE_S: Final = 6.0
-"""Replaces :data:`HOLDS_S` for a person who stands near the robot, or has stepped back after being held up."""
+"""Replaces :data:`HOLDS_S` for a person who stands near the robot, or near where they were held up."""
+
+RETURNS_S: Final = 15.0
+"""Replaces :data:`HOLDS_S` for a person who has stepped back after being held up. They still want to get past, and may
+well wait until the robots have stopped manoeuvring."""
+
+STEP_BACK_M: Final = 0.6
+"""A person has stepped back once they have gone this far away from the robot that held them up."""
 
 WAITS_M: Final = 2.5
 """A person may be waiting if they are within this distance of the robot, or of where they were held up."""
@@ -62,6 +69,8 @@ class Meeting:
     """When the person last approached the robot, or was held up."""
     held_at: Floats | None = None
     """(2,): where the person last was while a robot held them up, or barred their stairs; None if none has."""
+    held_by: Floats | None = None
+    """(2,): where the robot stood that last held the person up."""
     away_m: float = math.inf
     """The length of the person's path to the robot."""
     approach_m_s: float = 0.0
@@ -119,7 +128,8 @@ def _goes_on(
     stands = math.hypot(*forecast.likely[0, 2:4]) < walks_m_s
 
     near = robots[np.hypot(*(robots - forecast.position).T) < narrows.radius_m + forecast.radius_m + HELD_M]
-    meeting.is_held_up = is_known and stands and len(near) > 0 and bool(narrows.bars(near).any())
+    holding = near[narrows.bars(near)] if is_known and stands and len(near) else near[:0]
+    meeting.is_held_up = len(holding) > 0
     has_begun = meeting.came_s > -math.inf
     is_in_reach = now_m < (STAIRS_COMES_M if is_at_stairs else COMES_M)
     comes = is_known and meeting.approach_m_s >= walks_m_s
@@ -132,14 +142,25 @@ def _goes_on(
     bars_stairs = has_begun and robot_climbs and now_m < (STAIRS_COMES_M if person_climbs else COMES_M)
     if meeting.is_held_up or bars_stairs:
         meeting.held_at = forecast.position
+        meeting.held_by = holding[0] if meeting.is_held_up else None
     if (comes or meeting.is_held_up) and (has_begun or is_in_reach):
         meeting.came_s = now_s
     if bars_stairs and meeting.approach_m_s > -walks_m_s:
         meeting.came_s = now_s
 
-    has_stepped_back = meeting.held_at is not None and math.dist(forecast.position, meeting.held_at) < WAITS_M
-    waits = has_stepped_back or (stands and now_m < WAITS_M)
-    return now_s < meeting.came_s + (PATIENCE_S if waits else HOLDS_S)
+    return now_s < meeting.came_s + _choose_patience_s(meeting, forecast.position, stands)
+
+
+def _choose_patience_s(meeting: Meeting, person: Floats, stands: bool) -> float:
+    """For how long after their last approach the robot expects a person, who is now at a position (2,)."""
+    if meeting.held_at is None or math.dist(person, meeting.held_at) >= WAITS_M:
+        return PATIENCE_S if stands and meeting.away_m < WAITS_M else HOLDS_S
+    if meeting.held_by is None:
+        return PATIENCE_S
+
+    back = meeting.held_at - meeting.held_by
+    has_stepped_back = (person - meeting.held_at) @ back > STEP_BACK_M * math.hypot(*back)
+    return RETURNS_S if has_stepped_back else PATIENCE_S
 
 
 def _share_nearing(forecast: PersonForecast, place: Floats, walks: GeodesicMap) -> float:

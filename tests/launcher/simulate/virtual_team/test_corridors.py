@@ -12,7 +12,7 @@ from agents.core.advice_text import STEP_BACK
 from agents.policies import Posts
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import measure
-from launcher.review.trace.hold_ups import longest_hold_up_s
+from launcher.review.trace.hold_ups import find_hold_ups, longest_hold_up_s
 from launcher.simulate.virtual_team import simulate
 from planning.paths.polyline import walk
 from tests.campaigns.corridors import EXIT, LONGEST_S, Scene, draw_floor, draw_scene, play, stage, write_scenario
@@ -119,9 +119,11 @@ def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_cannot_turn():
 
 
 def test_a_jackal_that_is_caught_at_a_corner_backs_off_for_a_run_up_to_its_lane():
-    """The person rests behind the second corner, and comes back while the escort creeps up to it."""
-    outcome = play(draw_scene(405))
+    """The person comes round the corner, steps back and rests. The robot keeps out of the way until they return."""
+    floor = draw_floor([(5, 4), (12, 4), (12, 9)], 1.22)
+    outcome = play(Scene("", floor, [EXIT], 30.0, starts=[(10.6, 4.0), (2.2, 5.0)], start=(12.0, 5.5), pause_s=8.0))
     assert outcome.arrives and not outcome.failures
+    assert len(find_hold_ups(outcome.trace)) == 1
 
 
 def test_lanes_on_a_grid_with_rough_walls_and_a_cabinet(tmp_path):
