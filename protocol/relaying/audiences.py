@@ -76,7 +76,7 @@ class Audiences:
     def owed(self, now_s: float) -> Iterator[tuple[Said, Peers]]:
         """Yield each message that has become due, together with the peers that are to get it now."""
         for said in tuple(self._owed.values()):
-            if now_s >= min(said.others_s, said.programs_s) and (to := self._tell(said, 0, now_s, now_s)):
+            if (now_s >= said.others_s or now_s >= said.programs_s) and (to := self._tell(said, 0, now_s, now_s)):
                 yield said, to
 
     def standing(self, now_s: float) -> Iterator[Said]:

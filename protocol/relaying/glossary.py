@@ -7,7 +7,7 @@ neighbour has it. After that, only the term's number is sent.
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Annotated, Final, NamedTuple, TypeAlias
+from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
@@ -36,7 +36,7 @@ class _Written(msgspec.Struct, frozen=True, array_like=True, gc=False):
     proof: bytes
 
 
-class Arrived(NamedTuple):
+class Arrived(msgspec.Struct, frozen=True, gc=False):
     """A parcel as a neighbour has sent it. Its signature is not verified yet."""
 
     handling: Handling
@@ -61,9 +61,8 @@ class Glossary:
         self._confirmed: set[int] = set()
         """The numbers of our terms that the neighbour has."""
         self._theirs: dict[int, bytes] = {}
-        self._short: dict[str, list[_Term]] = {}
-        """Key → the numbers of the terms of a parcel without ``papers``, once the neighbour has these terms. Most
-        parcels have no ``papers``."""
+        self._short: dict[str, tuple[tuple[bytes, ...], list[_Term]]] = {}
+        """Key → the ``papers`` of a parcel and the numbers of all its terms, once the neighbour has these terms."""
 
     def write(self, one: Consignment, now_s: float) -> tuple[bytes, list[int]]:
         """Encode a parcel with its addressees.
@@ -71,11 +70,14 @@ class Glossary:
         Return the bytes, and the numbers of the terms that they teach the neighbour.
         """
         parcel = one.parcel
-        taught = list[int]()
-        if parcel.papers or (terms := self._short.get(parcel.handling.key)) is None:
-            terms = [self._name(term, taught) for term in (parcel.handling.key.encode(), *parcel.papers)]
-            if not (taught or parcel.papers):
-                self._short[parcel.handling.key] = terms
+        taught: list[int] = []
+        key = parcel.handling.key
+        if (short := self._short.get(key)) is not None and short[0] == parcel.papers:
+            terms = short[1]
+        else:
+            terms = [self._name(term, taught) for term in (key.encode(), *parcel.papers)]
+            if not taught:
+                self._short[key] = parcel.papers, terms
         to = one.to.to_bytes((one.to.bit_length() + 7) >> 3, "big")
         age_ms = int(1e3 * (now_s - one.said_s + LINK_S))
         return _encode(_Written(terms, to, age_ms, one.trail, parcel.packed, parcel.proof)), taught
@@ -102,18 +104,18 @@ class Glossary:
         """Return the parcel in a neighbour's bytes; None if they are malformed."""
         try:
             written = _decode(content)
-            terms = []
-            for term in written.terms:
-                if not isinstance(term, int):
-                    self._theirs[term[0]] = term[1]
-                    if len(self._theirs) > 2 * MOST_TERMS:
-                        del self._theirs[next(iter(self._theirs))]
-                terms.append(self._theirs[term] if isinstance(term, int) else term[1])
-            handling = handling_of(terms[0].decode())
+            terms = [self._theirs[term] if isinstance(term, int) else self._learn(*term) for term in written.terms]
+            handling = handling_of(terms.pop(0).decode())
         except (msgspec.DecodeError, UnicodeDecodeError, RecursionError, KeyError):
             return None
         if handling is None:
             return None
         to = int.from_bytes(written.to, "big")
-        age_s = 1e-3 * written.age_ms
-        return Arrived(handling, to, age_s, written.trail, written.packed, written.proof, tuple(terms[1:]))
+        return Arrived(handling, to, 1e-3 * written.age_ms, written.trail, written.packed, written.proof, tuple(terms))
+
+    def _learn(self, number: int, term: bytes) -> bytes:
+        """Remember a term that the neighbour has sent in full, and return it."""
+        self._theirs[number] = term
+        if len(self._theirs) > 2 * MOST_TERMS:
+            del self._theirs[next(iter(self._theirs))]
+        return term

@@ -15,7 +15,9 @@ This module does no input or output. Times are seconds on the peer's own clock.
 from __future__ import annotations
 
 import math
-from typing import Final, NamedTuple
+from typing import Final
+
+import msgspec
 
 from protocol.messages.traffic import Urgency
 from protocol.relaying.frames import (
@@ -67,11 +69,14 @@ UNHURRIED = Urgency.REPORTS
 UNHURRIED_S = 0.1
 """Parcels of the urgency `UNHURRIED` wait this long for a frame that is sent anyway."""
 
+_ANY: Final = Urgency.BULK
+"""The lowest urgency. Reading a member of an enumeration is slow, and most frames need this one."""
+
 _REMEMBERED: Final = 256
 """Number of the latest frames whose time of sending is kept."""
 
 
-class _Flight(NamedTuple):
+class _Flight(msgspec.Struct, gc=False):
     """A frame that waits for its answer."""
 
     late_s: float
@@ -144,8 +149,10 @@ class Link:
             due_s = now_s + UNHURRIED_S
         else:
             due_s = self.sent_s + (PRESSING_GAP_S if urgency == PRESSING else gap_s)
-        if due_s < self._loaded_s or self._loaded_s < self.due_s:  # the second test: other parcels wait for room
-            self._loaded_s = min(due_s, self._loaded_s)
+        if due_s < self._loaded_s:
+            self._loaded_s = due_s
+            self._plan(now_s)
+        elif self._loaded_s < self.due_s:  # other parcels wait for room
             self._plan(now_s)
 
     def call(self, now_s: float) -> None:
@@ -168,11 +175,16 @@ class Link:
         if self._answered < frame.heard <= self._number:
             self._take_answer(frame, now_s)
         if frame.asks:
-            waits_s = LATER_S if frame.asks == ANSWER_LATER else SOON_S if was_up else 0.0
-            self._answers_s = min(self._answers_s, now_s + waits_s)
+            answers_s = now_s + (LATER_S if frame.asks == ANSWER_LATER else SOON_S if was_up else 0.0)
+            if answers_s < self._answers_s:
+                self._answers_s = answers_s
         self._plan(now_s)
-        contents = [content for piece in frame.pieces if (content := reception.take(piece)) is not None]
-        return [one for content in contents if (one := self._glossary.read(content)) is not None]
+
+        return [
+            parcel
+            for piece in frame.pieces
+            if (content := reception.take(piece)) is not None and (parcel := self._glossary.read(content)) is not None
+        ]
 
     def send(self, now_s: float) -> bytes | None:
         """The next datagram; None if none is due."""
@@ -187,7 +199,9 @@ class Link:
         reception = self.reception
         is_up = now_s < self._down_s
         is_careful = now_s < self._careful_s
-        pieces, length_bytes = self._fill(now_s, is_careful=is_careful) if is_up else ([], 0)
+        pieces, length_bytes = self._fill(now_s) if is_up and self._outbox.waiting else ([], 0)
+        if is_up and self._voice:
+            pieces, length_bytes = self._add_voice(pieces, length_bytes, now_s, is_careful=is_careful)
 
         if not is_up or is_late or now_s >= reception.highest_s + QUIET_S:
             asks = ANSWER_SOON
@@ -206,71 +220,81 @@ class Link:
             self._flying_bytes += length_bytes
             if len(self._flights) > _REMEMBERED:
                 self._flying_bytes -= self._flights.pop(next(iter(self._flights))).length_bytes
-            self._late_s = late_s if is_late else min(self._late_s, late_s)
+            if is_late or late_s < self._late_s:
+                self._late_s = late_s
             if self._doubted_s == math.inf:
                 self._doubted_s = now_s + DOUBTED_S + 2.0 * self.trips.usual_s
         self._plan(now_s)
 
-        held_ms = int(1e3 * min(now_s - reception.highest_s, 60.0))
+        held_s = now_s - reception.highest_s
+        held_ms = int(1e3 * held_s) if held_s < 60.0 else 60_000
         frame = Frame(reception.highest, reception.missed, held_ms, asks, tuple([piece for _, piece in pieces]))
         return encode_frame(self._own, self._number, frame, self._cipher)
 
-    def _fill(self, now_s: float, *, is_careful: bool) -> tuple[list[tuple[Load, Piece]], int]:
-        """The pieces of the next frame, and their length."""
-        pieces = list[tuple[Load, Piece]]()
-        length_bytes = 0
-        if self._voice:
-            self._voice = [
-                (load, piece)
-                for load, piece in self._voice
-                if piece.number in load.unconfirmed and now_s <= load.ends_s and not load.consignment.is_void
-            ]
+    def _fill(self, now_s: float) -> tuple[list[tuple[Load, Piece]], int]:
+        """Take the pieces of the next frame from the outbox. Return them, and their length."""
+        pieces = self._outbox.take(self._last_with_room(now_s), CONTENT_BYTES, now_s)
+        if not self._outbox.waiting:
+            self._loaded_s = math.inf
 
-        if self._outbox.waiting:
-            pieces = self._outbox.take(self._last_with_room(now_s), CONTENT_BYTES, now_s)
-            if not self._outbox.waiting:
-                self._loaded_s = math.inf
-        earlier = list[tuple[Load, Piece]]()
-        for one in pieces:
-            length_bytes += len(one[1].content) + PIECE_HEAD_BYTES
+        length_bytes = 0
+        for load, piece in pieces:
+            length_bytes += len(piece.content) + PIECE_HEAD_BYTES
+            if load.consignment.parcel.handling.key == "voice" and (load, piece) not in self._voice:
+                self._voice.append((load, piece))
 
         is_tight = self.trips.window_bytes < CONTENT_BYTES
         if is_tight and pieces and pieces[-1][0].consignment.parcel.handling.urgency > Urgency.DRIVING:
             self._paused_s = now_s + self.trips.usual_s * length_bytes / self.trips.window_bytes
-
-        for one in self._voice if is_careful else ():
-            if (longer := length_bytes + len(one[1].content) + PIECE_HEAD_BYTES) <= CONTENT_BYTES and one not in pieces:
-                earlier.append(one)
-                length_bytes = longer
-        for one in pieces:
-            if one[0].consignment.parcel.handling.key == "voice" and one not in self._voice:
-                self._voice.append(one)
-
-        if earlier or (is_careful and self._voice):
-            pieces = sorted((*earlier, *pieces), key=lambda one: one[1].number)
         return pieces, length_bytes
+
+    def _add_voice(
+        self, pieces: list[tuple[Load, Piece]], length_bytes: int, now_s: float, *, is_careful: bool
+    ) -> tuple[list[tuple[Load, Piece]], int]:
+        """Return a frame's pieces and their length. A careful link adds the voice that is still unconfirmed."""
+        self._voice = [
+            (load, piece)
+            for load, piece in self._voice
+            if piece.number in load.unconfirmed and now_s <= load.ends_s and not load.consignment.is_void
+        ]
+        if not (is_careful and self._voice):
+            return pieces, length_bytes
+
+        for load, piece in self._voice:
+            longer_bytes = length_bytes + len(piece.content) + PIECE_HEAD_BYTES
+            if longer_bytes <= CONTENT_BYTES and (load, piece) not in pieces:
+                pieces.append((load, piece))
+                length_bytes = longer_bytes
+        return sorted(pieces, key=lambda carried: carried[1].number), length_bytes
 
     def _last_with_room(self, now_s: float) -> int:
         """Return the lowest urgency that the congestion window lets through now; -1 if it lets nothing through."""
         trips = self.trips
         flying_bytes = self._flying_bytes
-        if now_s >= self._doubted_s or flying_bytes >= max(trips.window_bytes, CONTENT_BYTES):
+        if now_s >= self._doubted_s or (flying_bytes >= CONTENT_BYTES and flying_bytes >= trips.window_bytes):
             return PRESSING if flying_bytes < 2 * MOST_BYTES else -1
         if trips.window_bytes < CONTENT_BYTES and (flying_bytes >= trips.window_bytes or now_s < self._paused_s):
             return Urgency.DRIVING
-        return Urgency.BULK if trips.is_free else Urgency.MAPS
+        return _ANY if trips.is_free else Urgency.MAPS
 
     def _plan(self, now_s: float) -> None:
         """Set :attr:`due_s`."""
         if now_s >= self._down_s:
             self.due_s = self._answers_s
             return
-        due_s = min(self._answers_s, self.sent_s + ALIVE_S, self._late_s, self._down_s)
         if now_s >= self._doubted_s:
             self.due_s = min(self._answers_s, self._down_s, self.sent_s + max(DOUBTED_GAP_S, self.trips.usual_s))
             return
-        if not self._flights:
-            due_s = min(due_s, self.reception.highest_s + QUIET_S)
+
+        due_s = self.sent_s + ALIVE_S
+        if self._answers_s < due_s:  # this runs three times for each frame, and `min` takes four times as long
+            due_s = self._answers_s
+        if self._late_s < due_s:
+            due_s = self._late_s
+        if self._down_s < due_s:
+            due_s = self._down_s
+        if not self._flights and (quiet_s := self.reception.highest_s + QUIET_S) < due_s:
+            due_s = quiet_s
         if self._loaded_s < due_s:
             if self._outbox.waiting & (1 << self._last_with_room(now_s) + 1) - 1:
                 due_s = self._loaded_s
@@ -307,7 +331,9 @@ class Link:
             self._repeat(lost, now_s)
         if self._number - heard < _REMEMBERED:
             round_trip_s = now_s - self._times_s[heard % _REMEMBERED] - 1e-3 * frame.held_ms
-            self.trips.note(min(max(round_trip_s, 0.0), SILENT_S), confirmed_bytes, now_s)
+            if not 0.0 <= round_trip_s <= SILENT_S:
+                round_trip_s = 0.0 if round_trip_s < 0.0 else SILENT_S
+            self.trips.note(round_trip_s, confirmed_bytes, now_s)
 
     def _repeat_pressing(self) -> None:
         for flight in reversed(self._flights.values()):

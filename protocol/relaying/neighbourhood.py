@@ -71,12 +71,15 @@ class Neighbourhood:
                 return None
             if datagram[0] == FRAME and (link := self.links.get(sender)) is not None:
                 arrived = link.hear(datagram, now_s)
-        self.damaged += arrived is None
+        if arrived is None:
+            self.damaged += 1
         return arrived
 
     def call(self, wanted: Peers, now_s: float) -> None:
         """Call each peer without a link whose next call is due. O(n) for n peers."""
         absent = [one for one in self._others if (link := self.links.get(one)) is None or not link.is_up(now_s)]
+        if not absent:
+            return
         eager = sum(wanted >> one & 1 for one in absent)
         periods_s = max(UNWANTED_S, 4.0 * CALLS_S * (len(absent) - eager)), max(WANTED_S, CALLS_S * eager)
         for one in absent:
@@ -108,13 +111,16 @@ class Neighbourhood:
     def heard(self, now_s: float) -> tuple[str, ...]:
         """Return the peers that were heard directly within the last second. O(n) for n peers."""
         names = self._members.names
-        return tuple([names[one] for one, link in self.links.items() if link.reception.is_heard(now_s, SILENT_S)])
+        return tuple([names[one] for one, link in self.links.items() if now_s - link.reception.heard_s <= SILENT_S])
 
     def delivery(self, now_s: float) -> dict[str, float]:
         """Each neighbour with a working link → the share of that neighbour's frames that arrive. O(n) for n peers."""
         names = self._members.names
-        ends = ((one, link.reception) for one, link in self.links.items())
-        return {names[one]: end.delivery for one, end in ends if end.is_heard(now_s, HOLDS_S)}
+        return {
+            names[peer]: link.reception.delivery
+            for peer, link in self.links.items()
+            if now_s - link.reception.heard_s <= HOLDS_S
+        }
 
     def unanswering(self, now_s: float) -> Iterator[tuple[str, bool]]:
         """The peers that do not answer, each with a flag: whether the peer was heard within the last second."""

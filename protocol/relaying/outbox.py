@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
+
+import msgspec
 
 from protocol.messages.traffic import Urgency
 from protocol.relaying.frames import CONTENT_BYTES, MOST_PIECES, PIECE_HEAD_BYTES, Piece
@@ -20,20 +22,17 @@ MOST_KEYS: Final = 2048
 _PIECE_BYTES: Final = CONTENT_BYTES - PIECE_HEAD_BYTES
 
 
-class Load:
+class Load(msgspec.Struct, eq=False, gc=False):
     """A parcel with its addressees on one link. It is kept until the neighbour has all its pieces."""
 
-    __slots__ = ("consignment", "ends_s", "is_waiting", "taught", "unconfirmed", "unsent")
-
-    def __init__(self, consignment: Consignment) -> None:
-        self.consignment = consignment
-        self.is_waiting = True
-        self.ends_s = consignment.said_s + consignment.parcel.handling.life_s
-        self.unsent: list[Piece] | None = None
-        """The pieces that are still to be sent, in reverse order; None until the parcel has been cut into pieces."""
-        self.unconfirmed: set[int] = set()
-        """The numbers of the pieces that the neighbour is not known to have."""
-        self.taught: list[int] = []
+    consignment: Consignment
+    ends_s: float
+    is_waiting: bool = True
+    unsent: list[Piece] | None = None
+    """The pieces that are still to be sent, in reverse order; None until the parcel has been cut into pieces."""
+    unconfirmed: set[int] = msgspec.field(default_factory=set)
+    """The numbers of the pieces that the neighbour is not known to have."""
+    taught: Sequence[int] = ()
 
 
 class Outbox:
@@ -53,7 +52,7 @@ class Outbox:
     def put(self, new: Consignment) -> None:
         """Queue a consignment. O(1)."""
         handling = new.parcel.handling
-        load = Load(new)
+        load = Load(new, new.said_s + handling.life_s)
 
         if handling.latest_only:
             before = self._latest.get(handling.key)
@@ -124,7 +123,7 @@ class Outbox:
         count = -(-len(content) // _PIECE_BYTES)
         if count == 1:
             load.unsent = [Piece(first, 0, 1, content)]
-            load.unconfirmed = {first}
+            load.unconfirmed.add(first)
         else:
             indices = range(count - 1, -1, -1) if count <= MOST_PIECES else ()
             load.unsent = [

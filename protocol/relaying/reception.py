@@ -37,6 +37,8 @@ class Reception:
         self.highest = 0
         self.highest_s = -math.inf
         """The highest frame number so far, and the time at which that frame arrived."""
+        self.heard_s = -math.inf
+        """When the neighbour was last heard. A link's first frame does not count, because it may have come by luck."""
         self.missed = 0
         """A bit mask. Bit n is set if the frame with the number ``highest - n`` has not arrived."""
         self._first = 0
@@ -56,15 +58,10 @@ class Reception:
     @property
     def delivery(self) -> float:
         """The share of the neighbour's latest frames that have arrived."""
+        if not self.missed:
+            return 1.0
         counted = self.counted
         return 1.0 - (self.missed & ((1 << counted) - 1)).bit_count() / counted
-
-    def is_heard(self, now_s: float, within_s: float) -> bool:
-        """Whether a frame has come within ``within_s``.
-
-        A link's first frame does not count, because it may have arrived by luck.
-        """
-        return now_s - self.highest_s <= within_s and self.highest > self._first
 
     def is_new(self, number: int) -> bool:
         """Whether a frame with this number is still wanted."""
@@ -79,7 +76,11 @@ class Reception:
             return
         if now_s - self.highest_s > SILENT_S:
             self._first = number
-        ahead = min(ahead, ACKNOWLEDGED)
+            self.heard_s = -math.inf
+        else:
+            self.heard_s = now_s
+        if ahead > ACKNOWLEDGED:
+            ahead = ACKNOWLEDGED
         self.missed = (self.missed << ahead | (1 << ahead) - 2) & _FRAMES
         self.highest = number
         self.highest_s = now_s

@@ -190,9 +190,10 @@ class Relay:
         sender = datagram[1]
         link = self.neighbourhood.links[sender]
         self._check(sender, link, now_s)
-        for one in arrived:
-            self._take(one, sender, now_s)
-        self.next_s = min(self.next_s, link.due_s)
+        for parcel in arrived:
+            self._take(parcel, sender, now_s)
+        if link.due_s < self.next_s:
+            self.next_s = link.due_s
 
     def send(self, now_s: float) -> list[tuple[int, bytes]]:
         """The datagrams that are due, each with the number of its addressee."""
@@ -201,12 +202,12 @@ class Relay:
             self._beat(now_s)
         if now_s >= self._floods_s:
             self._flood(now_s)
-        for name, why in neighbourhood.refusals:
+        while neighbourhood.refusals:
+            name, why = neighbourhood.refusals.pop(0)
             self.news.append(Refused(keys.Address(self.members.team, name, keys.HOP, to=self.members.name).key, why))
         datagrams = neighbourhood.greetings
         neighbourhood.greetings = []
-        neighbourhood.refusals = []
-        self.next_s = min(self._beat_s, self._floods_s)
+        self.next_s = self._beat_s if self._beat_s < self._floods_s else self._floods_s
         for neighbour, link in neighbourhood.links.items():
             if now_s >= link.due_s:
                 self._check(neighbour, link, now_s)
@@ -232,7 +233,11 @@ class Relay:
     def _check(self, neighbour: int, link: Link, now_s: float) -> None:
         """Change the routes at once if a link has come, gone, or stopped answering. Other changes can wait."""
         before = self.reporting.costs[neighbour]
-        if (before > 0, before == DOUBTED) != (is_up := link.is_up(now_s), is_up and link.is_doubted(now_s)):
+        if not link.is_up(now_s):
+            has_changed = before > 0
+        else:
+            has_changed = before == 0 or (before == DOUBTED) != link.is_doubted(now_s)
+        if has_changed:
             costs = list(self.reporting.costs)
             costs[neighbour] = self.neighbourhood.cost(neighbour, now_s)
             self._set_costs(costs, now_s)

@@ -56,18 +56,20 @@ class RoundTrips:
         """Note a round trip. Its duration excludes the time for which the neighbour has held back its answer."""
         self._spread_s += 0.25 * (abs(round_trip_s - self.usual_s) - self._spread_s)
         self.usual_s += 0.125 * (round_trip_s - self.usual_s)
-        self.patience_s = self.usual_s + max(4.0 * self._spread_s, SLACK_S)
+        slack_s = 4.0 * self._spread_s
+        self.patience_s = self.usual_s + (slack_s if slack_s > SLACK_S else SLACK_S)
 
         if now_s >= self._forgets_s:
             self._least_before_s = self._least_s
             self._least_s = math.inf
             self._forgets_s = now_s + REMEMBERED_S
-        self._least_s = min(self._least_s, round_trip_s)
+        if round_trip_s < self._least_s:
+            self._least_s = round_trip_s
 
         # The shortest of the last three round trips counts, because a busy host also delays some answers.
         present_s = min(round_trip_s, self._latest_s, self._before_s)
         self._latest_s, self._before_s = round_trip_s, self._latest_s
-        queue_s = present_s - min(self._least_s, self._least_before_s)
+        queue_s = present_s - (self._least_s if self._least_s < self._least_before_s else self._least_before_s)
 
         if self.window_bytes > LEAST_BYTES or queue_s <= QUEUE_S:
             self._tight_s = now_s
@@ -80,9 +82,10 @@ class RoundTrips:
                 self._tight_least_s = math.inf
 
         self.is_free = queue_s <= 0.5 * QUEUE_S
-        if queue_s <= QUEUE_S:
+        if queue_s > QUEUE_S:
+            if now_s >= self._shrinks_s:
+                self.window_bytes = max(0.6 * self.window_bytes, LEAST_BYTES)
+                self._shrinks_s = now_s + self.usual_s
+        elif self.window_bytes < MOST_BYTES:
             grown = 1.0 + min(max(confirmed_bytes, LEAST_BYTES) * CONTENT_BYTES / self.window_bytes**2, 0.1)
             self.window_bytes = min(grown * self.window_bytes, MOST_BYTES)
-        elif now_s >= self._shrinks_s:
-            self.window_bytes = max(0.6 * self.window_bytes, LEAST_BYTES)
-            self._shrinks_s = now_s + self.usual_s
