@@ -173,10 +173,11 @@ def parse_data(key: str) -> tuple[str, str] | None:
     return (chunks[2], chunks[3]) if len(chunks) in (4, 5) and chunks[1] == DATA else None
 
 
+@lru_cache(maxsize=1024)
 def route(key: str) -> tuple[str, str]:
     """Return the kind and addressee of a key, which is all that a bus needs. An empty addressee means all peers.
 
-    This is cheaper than :func:`parse`, and accepts any text.
+    Unlike :func:`parse`, this accepts any text.
     """
     chunks = key.rsplit("/", 4)
     if len(chunks) >= 4 and chunks[1] == DATA:

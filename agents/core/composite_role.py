@@ -1,9 +1,9 @@
 """A role that is composed of components with one concern each, such as obeying a leader, driving, or leading.
 
 The role is a :class:`Mind`, and each component is a :class:`Part`. A component receives events and returns effects. It
-receives the kinds of messages that it subscribes to, and all events that are not messages. Components run in a fixed
-order and need not know each other. If component A needs the state of component B, the factory passes B to A
-(:mod:`agents.peer.composition`), and B runs before A.
+receives the kinds of messages that it subscribes to, scans if its attribute ``takes_scans`` is true, and all other
+events. Components run in a fixed order and need not know each other. If component A needs the state of component B, the
+factory passes B to A (:mod:`agents.peer.composition`), and B runs before A.
 
 A component requests wake-ups through its :attr:`~Part.next_s`. To be woken immediately, it sets ``next_s`` to a time in
 the past. It does so if it finds work while it handles another event.
@@ -15,7 +15,7 @@ import math
 from collections.abc import Iterable, Sequence
 from typing import Protocol
 
-from agents.core.role import RETRY_S, Effect, Event, Heard, WakeAt, Woken
+from agents.core.role import RETRY_S, Effect, Event, Heard, Scanned, WakeAt, Woken
 from protocol.messages import Point
 
 
@@ -48,6 +48,7 @@ class Mind:
         self.parts = tuple(parts)
         self.hears = frozenset[str]().union(*(part.hears for part in parts))
         self._hearers = {kind: tuple(part for part in parts if kind in part.hears) for kind in self.hears}
+        self._scan_takers = tuple(part for part in parts if getattr(part, "takes_scans", False))
         self._wakers = tuple(part for part in parts if getattr(type(part), "next_s", None) != math.inf)
         """The components that may request wake-ups. Most components do."""
 
@@ -80,6 +81,6 @@ class Mind:
         if failure is not None:
             raise failure
 
-    def _takers(self, event: Event) -> Iterable[Part]:  # noqa: ARG002 - a live peer's subclass uses the event
+    def _takers(self, event: Event) -> Iterable[Part]:
         """Return the components that receive an event which is not a message."""
-        return self.parts
+        return self._scan_takers if isinstance(event, Scanned) else self.parts

@@ -92,6 +92,7 @@ class Surveyor:
 
     hears = frozenset[str]()
     next_s = math.inf
+    takes_scans = True
 
     def __init__(
         self,

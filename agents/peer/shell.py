@@ -127,13 +127,10 @@ def read(publication: Received, layers: Sequence[str] | None = None) -> Heard | 
         return "malformed"
     if envelope.sender != address.speaker:
         return "impersonated"
-    if (envelope.kind, addressee_of(envelope.body), subject_of(envelope.body)) != (
-        address.kind,
-        address.to,
-        address.about,
-    ):
+    body = envelope.body
+    if (kind_of(body), addressee_of(body), subject_of(body)) != (address.kind, address.to, address.about):
         return "misplaced"
-    if (envelope.kind in OPERATORS_KINDS) is not address.operator:
+    if (address.kind in OPERATORS_KINDS) is not address.operator:
         return "misplaced"
     ignored = find_unknown_fields(publication.payload, Envelope.__struct_fields__).names if is_order else ()
     return Heard(address, envelope, publication if publication.seal else None, ignored)
@@ -240,10 +237,10 @@ class PeerShell:
         self._sequence = 0
         self._listened: dict[str, Address] = {}
         """Each key under which this peer has received messages → its address."""
-        self._heard: dict[tuple[str, str], tuple[int, int]] = {}
+        self._heard: dict[str, tuple[int, int]] = {}
         self._incarnations: dict[str, int] = {}
         """Latest incarnation of each peer. Messages from earlier incarnations are stale, whatever their kind."""
-        self._operators: dict[tuple[str, str], tuple[int, int]] = {}
+        self._operators: dict[str, tuple[int, int]] = {}
         self._complained: set[tuple[str, str]] = set()
         """Complaints that have been logged once and are only counted from then on."""
 
@@ -262,11 +259,11 @@ class PeerShell:
                 return
             message = read(event, self._layers) if address.operator else self._read(event)
             # Read a goal again without checking its layer, so that the person's peer can reply with a refusal.
-            if message == "malformed" and address.kind == "goal":
+            if address.kind == "goal" and message == "malformed":
                 message = read(event)
             if isinstance(message, str):
                 self._refuse(event.key, message, event.payload)
-            elif self._is_news(address, message.envelope):
+            elif self._is_news(event.key, address, message.envelope):
                 self._tell(message, self._now())
                 return
             else:
@@ -390,11 +387,10 @@ class PeerShell:
             self._refuse(key, "stranger")
         return None
 
-    def _is_news(self, address: Address, envelope: Envelope) -> bool:
-        """Whether this message is the sender's latest for its kind and its person. If so, it is remembered."""
+    def _is_news(self, key: str, address: Address, envelope: Envelope) -> bool:
+        """Whether this message is the latest under its key. If so, it is remembered."""
         speaker = address.speaker
         incarnation = envelope.incarnation
-        source = (speaker, address.kind + address.about)
         order = (incarnation, envelope.sequence)
         if address.operator:
             memory = self._operators
@@ -403,9 +399,9 @@ class PeerShell:
             if incarnation < self._incarnations.get(speaker, -1):
                 return False
             self._incarnations[speaker] = incarnation
-        if order <= memory.get(source, _NOTHING):
+        if order <= memory.get(key, _NOTHING):
             return False
-        memory[source] = order
+        memory[key] = order
         if address.operator and len(memory) > MAXIMUM_OPERATORS:
             del memory[next(iter(memory))]
         return True
@@ -413,7 +409,7 @@ class PeerShell:
     def _tell_dropped(self, address: Address, message: Heard | Refusal, payload: bytes) -> None:
         """Make the role reply to an order that is stale, or that ``read`` has refused."""
         if isinstance(message, Heard):
-            incarnation, sequence = self._operators[address.speaker, address.kind + address.about]
+            incarnation, sequence = self._operators[address.key]
             why = (
                 f"{address.speaker} has already sent an order with incarnation {incarnation} and sequence {sequence}: "
                 "raise 'sequence' with each message, and 'incarnation' with each start of the program"

@@ -45,7 +45,7 @@ class SlicedMind(Mind):
             yield WakeAt(now_s) if self._done and type(effect) is WakeAt else effect
 
     def _takers(self, event: Event) -> Iterable[Part]:
-        return self._take_slice() if isinstance(event, Woken) else self.parts
+        return self._take_slice() if isinstance(event, Woken) else super()._takers(event)
 
     def _take_slice(self) -> Iterator[Part]:
         # The first wake-up is never interrupted, because each component's first event must be a wake-up.

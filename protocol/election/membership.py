@@ -144,7 +144,8 @@ class Membership:
         before_s = known.quiet_at_s
         known.quiet_at_s = now_s + (SILENT_AFTER if known.token else GONE_AFTER) * self._heartbeat_s
         if before_s > self.due_s:
-            self.due_s = min(self.due_s, known.quiet_at_s)
+            if known.quiet_at_s < self.due_s:
+                self.due_s = known.quiet_at_s
         else:
             due_s = math.inf
             for other in self._known.values():  # this runs for each message, and a loop is faster than min()

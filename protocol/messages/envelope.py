@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from decimal import Decimal
-from functools import reduce
+from functools import cache, reduce
 from operator import or_
 from typing import TYPE_CHECKING, Any, Final, Literal, TypeAlias
 
@@ -97,6 +97,9 @@ STANDING_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.s
 LASTING_KINDS: Final = frozenset(kind for kind, one in TRAFFIC.items() if one.lasts)
 """The kinds that have each flag of :class:`~protocol.messages.traffic.Traffic`."""
 
+_PERSONAL: Final = (Ranges, RangeDigest, EstimateReport, Advice, RangeRequest, RangeBase, TagRadios, LyingReport)
+"""The bodies that are about one person."""
+
 STANDS_FOR_S: Final = 2.0
 """A standing message that has not been repeated for this long is void. Each standing kind is repeated at least once a
 second, unless a mission sets lower rates."""
@@ -146,6 +149,11 @@ class MalformedMessage(ValueError):
 
 def kind_of(body: MessageBody) -> str:
     """Return the kind of a body, which is its tag and stands in its key."""
+    return _tag_of(type(body))
+
+
+@cache  # msgspec builds a class's configuration anew each time that it is read
+def _tag_of(body: type[MessageBody]) -> str:
     return str(body.__struct_config__.tag)
 
 
@@ -158,9 +166,7 @@ def addressee_of(body: MessageBody) -> str:
 
 def subject_of(body: MessageBody) -> str:
     """Return the person whom a body is about, as its key names them; empty if the key names nobody."""
-    if isinstance(
-        body, Ranges | RangeDigest | EstimateReport | Advice | RangeRequest | RangeBase | TagRadios | LyingReport
-    ):
+    if isinstance(body, _PERSONAL):
         return "" if body.agent == AGENT else body.agent
     return ""
 

@@ -132,4 +132,5 @@ class Exchange:
     @property
     def next_s(self) -> float:
         """The time at which an answer is due. For the repetitions, call :meth:`report` several times a second."""
-        return max(self._answers_s, self._said_s + GAP_S)
+        earliest_s = self._said_s + GAP_S
+        return self._answers_s if self._answers_s > earliest_s else earliest_s

@@ -45,6 +45,8 @@ class SelfReport:
         self._control = Rhythm(self._control_s, now_s)
         self._heartbeat_s = 1.0 / rates.heartbeat_hz
         self._heartbeat = Rhythm(self._heartbeat_s, now_s)
+        self.next_s = now_s
+        """The time at which the next report or heartbeat is due."""
         self._published_s = -math.inf
         """Time of the last report."""
         self._calm_s = min(CALM_S, self._heartbeat_s)
@@ -57,13 +59,6 @@ class SelfReport:
     def tells_way(self, now_s: float) -> bool:
         """Whether the next report should contain the body's past path."""
         return now_s >= self._path_reported_s + WAY_TOLD_S - EARLY_S
-
-    @property
-    def next_s(self) -> float:
-        """The time at which the next report is due."""
-        control_s = self._control.next_s
-        heartbeat_s = self._heartbeat.next_s
-        return control_s if control_s < heartbeat_s else heartbeat_s
 
     def is_body_due(self, now_s: float) -> bool:
         """Whether a report of the body is due, and not only a heartbeat."""
@@ -112,6 +107,7 @@ class SelfReport:
 
         if self._heartbeat.due(now_s) and now_s >= self._sent_s + self._heartbeat_s - EARLY_S:
             effects.append(Publish(Heartbeat(role=self._role, mode=body.mode)))
+        self.next_s = min(self._control.next_s, self._heartbeat.next_s)
         return effects
 
 

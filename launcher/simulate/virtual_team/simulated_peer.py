@@ -479,8 +479,7 @@ class SimulatedPeer:
             self.watch(self)
         if self.shell is not None and self.shell.wake_at_s != self._due_s:
             self._sleep()
-        if self._relaying is not None:
-            self._relay_later()
+        self._relay_later()
 
     def _execute(self, job: Compute) -> None:
         delay_s = self._mission.planning_delay_s
@@ -498,7 +497,7 @@ class SimulatedPeer:
             self._time.call_at(self.clock.when(self._due_s), self._wake, self._due_s)
 
     def _wake(self, due_s: float) -> None:
-        if self.runs and due_s == self._due_s and self.now_s >= due_s:
+        if due_s == self._due_s and self.runs and self.now_s >= due_s:
             assert self.shell is not None
             self._due_s = math.inf
             self.shell.wake()
@@ -506,13 +505,13 @@ class SimulatedPeer:
 
     def _relay_later(self) -> None:
         """Schedule :meth:`_relay` for when the relaying bus is due. Outdated calls have no effect."""
-        if self._relaying is not None and (due_s := self._relaying.next_s) < self._relays_at_s:
+        if self._relaying is not None and (due_s := self._relaying.relay.next_s) < self._relays_at_s:
             self._relays_at_s = due_s
-            # The due time of a link that has never sent anything lies in the past.
-            self._time.call_at(max(self.clock.when(due_s), self._time.now_s), self._relay, due_s)
+            # A link that has never sent anything is due at minus infinity.
+            self._time.call_at(self._time.now_s if due_s == -math.inf else self.clock.when(due_s), self._relay, due_s)
 
     def _relay(self, due_s: float) -> None:
-        if self._relaying is not None and self.runs and due_s == self._relays_at_s and self.now_s >= due_s:
+        if due_s == self._relays_at_s and self._relaying is not None and self.runs and self.now_s >= due_s:
             self._relays_at_s = math.inf
             self._relaying.wake()
             self._end_event()

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import math
 
+import numpy as np
 import pytest
 
 from agents.core.composite_role import Mind
-from agents.core.role import RETRY_S, Effect, WakeAt, Woken
+from agents.core.role import RETRY_S, Effect, Scanned, WakeAt, Woken
 from protocol.buses.bus import PeerAppeared
 from tests.agents.core.noting_component import Puppet, heard
 
@@ -21,6 +22,17 @@ def test_messages_go_to_those_that_hear_them_and_all_else_to_everybody() -> None
         list(mind.handle(event, 1.0))
     assert len(one.events) == 3
     assert len(other.events) == 2
+
+
+def test_a_scan_goes_only_to_the_parts_that_take_scans() -> None:
+    class Mapper(Puppet):
+        takes_scans = True
+
+    mapper = Mapper()
+    other = Puppet(next_s=4.0)
+    scan = Scanned((0.0, 0.0), np.zeros(1), np.ones(1))
+    assert list(Mind([other, mapper]).handle(scan, 1.0))[-1] == WakeAt(4.0)
+    assert (mapper.events, other.events) == ([scan], [])
 
 
 def test_is_woken_when_the_first_part_wants_it_and_at_once_for_a_time_that_has_passed() -> None:
