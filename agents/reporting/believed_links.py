@@ -12,11 +12,13 @@ The route is the path with the least sum of link costs::
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
+from functools import lru_cache
 from itertools import combinations
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, TypeVar
 
 import numpy as np
+from numpy.typing import NDArray
 from scipy.sparse.csgraph import dijkstra
 
 from agents.belief.links.team_links import LinkFinding
@@ -32,6 +34,8 @@ UNMEASURED_COST: Final = 100.0
 PREFERRED_SHARE: Final = 0.8
 """The cost of a preferred link is multiplied by this, so that the route does not alternate between equally good
 robots."""
+
+Entry = TypeVar("Entry", bound=np.generic)
 
 
 class Connection(NamedTuple):
@@ -67,7 +71,7 @@ class BelievedLinks:
         self._names = [*places, *unplaced]
         self._measured = measured
         self._routers = [row for row, name in enumerate(places) if name in routers]
-        self._by_map = np.pad(links.matrix(list(places.values())), (0, len(unplaced)))
+        self._by_map = with_unlinked(links.matrix(list(places.values())), len(unplaced))
         self._costs = UNMEASURED_COST * self._by_map
         """(n, n): the cost of each link; 0 where there is no link."""
         for one, other in combinations(range(len(self._names)), 2):
@@ -98,7 +102,7 @@ class BelievedLinks:
 
         # The person is one more node of the graph, in the last row.
         names = [*self._names, person]
-        costs = np.pad(self._costs, (0, 1))
+        costs = with_unlinked(self._costs, 1)
         for row, name in enumerate(self._names):
             if (place := self._places.get(name)) is None:
                 found = self._measured(name, person) or LinkFinding(None)
@@ -106,16 +110,13 @@ class BelievedLinks:
                 found = LinkFinding(bool(by_map[row])) if row in self._routers else link_of(name, place)
             costs[row, count] = costs[count, row] = self._cost(found, row, by_map)
 
-        rows = [names.index(base)]
-        if (separating := separating_nodes(costs > 0.0, rows[0], count)) is None:
-            return Connection()
-
         for one, other in preferred:
             if one in names and other in names:
                 costs[names.index(one), names.index(other)] *= PREFERRED_SHARE
-        _, (onward,) = dijkstra(costs, directed=False, indices=[count], return_predecessors=True)
-        while rows[-1] != count:
-            rows.append(int(onward[rows[-1]]))
+
+        if (found_route := _find_route(tuple(map(tuple, costs.tolist())), names.index(base))) is None:
+            return Connection()
+        rows, separating = found_route
         return Connection(tuple(names[row] for row in rows), tuple(names[row] for row in separating))
 
     def _cost(self, found: LinkFinding, member: int, others_links: Bools) -> float:
@@ -136,3 +137,26 @@ class BelievedLinks:
             return bool(found.holds)
         groups = component_labels(self._by_map[np.ix_(self._routers, self._routers)])
         return {*groups[self._by_map[member, self._routers]]}.isdisjoint(groups[others_links[self._routers]])
+
+
+def with_unlinked(links: NDArray[Entry], count: int) -> NDArray[Entry]:
+    """Return a matrix of links (n, n) with ``count`` further nodes, which have no links."""
+    size = len(links)
+    larger = np.zeros((size + count, size + count), links.dtype)
+    larger[:size, :size] = links
+    return larger
+
+
+@lru_cache(maxsize=16)  # the links seldom change between two reports
+def _find_route(costs: tuple[tuple[float, ...], ...], source: int) -> tuple[Sequence[int], Sequence[int]] | None:
+    """The nodes of the cheapest route to the last node, and the nodes on every route; None if there is no route."""
+    matrix = np.array(costs)
+    target = len(costs) - 1
+    if (separating := separating_nodes(matrix > 0.0, source, target)) is None:
+        return None
+
+    _, (onward,) = dijkstra(matrix, directed=False, indices=[target], return_predecessors=True)
+    rows = [source]
+    while rows[-1] != target:
+        rows.append(int(onward[rows[-1]]))
+    return rows, separating

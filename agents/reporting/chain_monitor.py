@@ -16,6 +16,7 @@ import numpy as np
 
 from agents.belief.links.link_monitor import LinkWatch
 from agents.belief.links.team_links import LinkFinding
+from agents.reporting.believed_links import with_unlinked
 from planning.arrays import Bools
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
@@ -244,7 +245,7 @@ class ChainWatch:
             return frozenset(), frozenset()
 
         names = [self._base, *(name for name in places if name != self._base)]
-        linked = np.pad(self._link_model().matrix([places[name] for name in names]), (0, len(unplaced)))
+        linked = with_unlinked(self._link_model().matrix([places[name] for name in names]), len(unplaced))
         names += unplaced
         measured = np.eye(len(names), dtype=np.bool_)
         is_heard = False

@@ -18,7 +18,7 @@ from __future__ import annotations
 
 import math
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import Final, TypeAlias
@@ -86,7 +86,7 @@ def rank_rooms(region: AgentRegion, rooms: Sequence[Room]) -> RankedRooms:
     if not rooms and space.building is None:
         return RankedRooms(center, (), (), ())
 
-    areas_m2, near = _divide(region.outline, rooms, space)
+    areas_m2, near = _divide(region.outline, tuple(rooms), space)
     if not areas_m2:
         areas_m2 = {_place_of(room_at(rooms, center), center, space): 1.0}
     whole_m2 = sum(areas_m2.values())
@@ -143,9 +143,10 @@ def rank_likely_rooms(place: LikelyPlace, rooms: Sequence[Room]) -> tuple[Likely
     return place, tuple(_to_wire(one, trust * count / len(places)) for one, count in counts)
 
 
+@lru_cache(maxsize=8)  # each report during a break names the rooms of the same last region
 def _divide(
-    outline: Sequence[Sequence[Point]], rooms: Sequence[Room], space: Space
-) -> tuple[dict[_Place, float], list[Room]]:
+    outline: tuple[tuple[Point, ...], ...], rooms: tuple[Room, ...], space: Space
+) -> tuple[Mapping[_Place, float], Sequence[Room]]:
     """The area of a region in each place that it touches, m², and the rooms near the region, the smallest first."""
     rings = [shapely.LinearRing(ring) for ring in outline if len(ring) > 2]
     if not rings:

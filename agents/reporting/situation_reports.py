@@ -294,11 +294,11 @@ class SituationReports:
         locates = (not self._is_short() or self._locating.due(now_s)) if speaks else self._listening.due(now_s)
         regions = {watch: watch.locate(now_s) for watch in self._inside} if locates else {}
         epoch = 0 if self._allegiance.followed is None else self._allegiance.followed.epoch
-        contacts = {watch.name: watch.report_contact(now_s) for watch in self._inside}
         gap = None if all(watch.chain.holds for watch in self._inside) else self._gaps.gap(now_s)
         unheard = self._gaps.unheard(now_s)
 
         if speaks:
+            contacts = {watch.name: watch.report_contact(now_s) for watch in self._inside}
             for name, (route, members) in self._connect(places, now_s).items():
                 contacts[name] = structs.replace(contacts[name], route=route, indispensable=members)
             persons = [contacts.get(name) or outside(name) for name in self._watches]
@@ -440,6 +440,8 @@ class SituationReports:
         stood = {robot: place for robot, place in stood.items() if robot not in left and robot not in cut_off}
         stuck = self._leading.aside.keys() - {order.robot for order in instructed}
         everywhere = {**self._radio.known_routers(latest), **places}
+        states = self._states()
+        rooms = self._environment.rooms
         standing = self._standstill.look(places, list_ordered_goals(latest, instructed), now_s)
 
         def is_linked(position: Point) -> bool:
@@ -460,13 +462,13 @@ class SituationReports:
             ),
             *self._leading.battery_concerns,
             *self._leading.policy_concerns(now_s),
-            *wall_concerns(self._tables().alarming, now_s, self._environment.rooms, self._team.naming),
-            *blocked_concerns(self._states(), self._environment.rooms, self._team.naming),
-            *goal_concerns(self._states(), latest, instructed, self._environment.rooms),
-            *meeting_concerns(self._states(), latest, is_linked, self._environment.rooms),
-            *floor_concerns(self._leading.left_out, self._environment.rooms),
-            *robot_concerns(stood, silent, lost, stuck, self._environment.rooms, gap),
-            *(() if self._routers is None else self._routers.concerns(everywhere, self._environment.rooms)),
+            *wall_concerns(self._tables().alarming, now_s, rooms, self._team.naming),
+            *blocked_concerns(states, rooms, self._team.naming),
+            *goal_concerns(states, latest, instructed, rooms),
+            *meeting_concerns(states, latest, is_linked, rooms),
+            *floor_concerns(self._leading.left_out, rooms),
+            *robot_concerns(stood, silent, lost, stuck, rooms, gap),
+            *(() if self._routers is None else self._routers.concerns(everywhere, rooms)),
             *sensor_concerns(self._sensor_faults(now_s), self._team.naming),
             *split_concerns(name, cut_off, drives_in_parts=in_parts),
             *voter_concerns(

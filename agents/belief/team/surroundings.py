@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Protocol
 
@@ -86,8 +86,11 @@ class Surroundings:
         """The positions of the routers."""
         return self._radio.known_routers(self._orders.latest)
 
-    def scene(self, motion: OrderedMotion | None, now_s: float) -> Scene:
-        """Return the scene for judging links in a motion that this peer has accepted or is about to propose."""
+    def scene(self, motion: OrderedMotion | None, now_s: float, ends: Collection[str] | None = None) -> Scene:
+        """Return the scene for judging links in a motion that this peer has accepted or is about to propose.
+
+        If the ``ends`` of the links are given, other persons are left out, because locating a person takes long.
+        """
         states = {name: self._others.state(name) for name in self._team.robots}
         if self._body is not None:
             states[self._name] = self._body.state
@@ -95,15 +98,21 @@ class Surroundings:
         places |= {name: state.position for name, state in states.items() if state is not None}
 
         if not self._steers:
-            return self.among(places, motion, now_s)
+            return self.among(places, motion, now_s, ends)
         intentions = {name: one.driving.intention for name, one in states.items() if one is not None and one.driving}
         tasks = () if self._orders.latest is None else self._orders.latest.tasks
         intended = {name: path[-1] for name, path in intentions.items() if path}, {one.robot: one.goal for one in tasks}
-        return replace(self.among(places, None, now_s), intended=intended)
+        return replace(self.among(places, None, now_s, ends), intended=intended)
 
-    def among(self, places: Mapping[str, Point], motion: OrderedMotion | None, now_s: float) -> Scene:
+    def among(
+        self,
+        places: Mapping[str, Point],
+        motion: OrderedMotion | None,
+        now_s: float,
+        ends: Collection[str] | None = None,
+    ) -> Scene:
         """Return the scene for judging links, with base station, routers and robots at these positions (metres)."""
-        crew = {name: self.may_be(now_s, name) for name in self._team.persons}
+        crew = {name: self.may_be(now_s, name) for name in self._team.persons if ends is None or name in ends}
         return Scene(
             links=self._links(),
             motion=motion,
@@ -135,8 +144,8 @@ class Surroundings:
         """Return the scene, and the links that this peer can judge now because it has accepted their motion."""
         orders = self._orders.in_force(now_s)
         if orders is None:
-            return self.scene(None, now_s), ()
-        scene = self.scene(orders.motion, now_s)
+            return self.scene(None, now_s, ()), ()
+        scene = self.scene(orders.motion, now_s, {end for link in links for end in link.ends})
         ready = (link for link in links if self._is_accepted(link, orders.authority.epoch, scene.motion))
         unheard = {person for person, may_be in scene.persons.items() if may_be == ()}
         return scene, tuple(link for link in ready if unheard.isdisjoint(link.ends))
