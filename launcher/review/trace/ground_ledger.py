@@ -24,6 +24,7 @@ from __future__ import annotations
 import math
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
+from itertools import chain
 from typing import Final
 
 from launcher.review.trace.shown_positions import tell_position
@@ -65,7 +66,7 @@ class _Entry:
 
     @property
     def ground(self) -> list[Capsule]:
-        return [*self.kept, *(capsule for grant in self.unanswered.values() for capsule in grant)]
+        return [*chain(self.kept, *self.unanswered.values())]
 
 
 class GroundLedger:
@@ -194,13 +195,12 @@ class GroundLedger:
         project = self._space.project
         deepest_m = 0.0
         moved = self._moved if building is not None else lambda capsule, _: capsule
-        spans = [(two, moved(two, holders[0]), math.dist(two[:2], two[2:4]) + two[4]) for two in others]
+        boxed = [(other, two := moved(other, holders[0]), _box_of(two)) for other in others]
         for held in some:
             one = moved(held, holders[0])
-            start = one[:2]
-            span_m = math.dist(one[:2], one[2:4]) + one[4]
-            for other, two, other_m in spans:
-                if math.dist(start, two[:2]) >= span_m + other_m:
+            left, bottom, right, top = _box_of(one)
+            for other, two, box in boxed:
+                if box[0] >= right or box[2] <= left or box[1] >= top or box[3] <= bottom:
                     continue
                 for here, there in _nearest_pairs(one, two):
                     if (depth_m := one[4] + two[4] - math.dist(here, there)) > deepest_m and can_meet(
@@ -222,6 +222,14 @@ class GroundLedger:
 
     def _note(self, robot: str, rule: str, text: str, now_s: float) -> None:
         self.breaches.setdefault((robot, rule), f"{robot} {text} after {now_s:.1f} s")
+
+
+def _box_of(capsule: Capsule) -> tuple[float, float, float, float]:
+    """Return the least x and y, and the greatest x and y, of a capsule."""
+    ax, ay, bx, by, radius_m = capsule
+    left, right = (ax, bx) if ax < bx else (bx, ax)
+    bottom, top = (ay, by) if ay < by else (by, ay)
+    return left - radius_m, bottom - radius_m, right + radius_m, top + radius_m
 
 
 def _on_axis(position: Point, capsule: Capsule) -> Point:

@@ -5,12 +5,17 @@ from __future__ import annotations
 import operator
 import pickle
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Final, TypeVar, overload
+from functools import lru_cache
+from typing import Any, Final, TypeVar, overload
 
 import zstandard
 
 BLOCK: Final = 64
 """Number of items that are compressed together. Reading one item unpacks its whole block."""
+
+OPEN_BLOCKS: Final = 128
+"""Number of blocks, of all lists together, that stay unpacked after reading. A bisection jumps between blocks, and each
+figure of a mission reads the same tracks again."""
 
 Item = TypeVar("Item")
 
@@ -25,7 +30,6 @@ class PackedList(Sequence[Item]):
     def __init__(self, items: Iterable[Item] = ()) -> None:
         self._blocks: list[bytes] = []
         self._rest: list[Item] = []
-        self._last_read: tuple[int, list[Item]] = -1, []
         for item in items:
             self.append(item)
 
@@ -60,13 +64,12 @@ class PackedList(Sequence[Item]):
         return f"PackedList({list(self)!r})"
 
     def _read(self, number: int) -> list[Item]:
-        if number == len(self._blocks):
-            return self._rest
-        last, items = self._last_read
-        if last != number:
-            items = unpack(self._blocks[number])
-            self._last_read = number, items
-        return items
+        return self._rest if number == len(self._blocks) else _unpack_block(self._blocks[number])
+
+
+@lru_cache(maxsize=OPEN_BLOCKS)
+def _unpack_block(packed: bytes) -> list[Any]:
+    return unpack(packed)
 
 
 def pack(items: list[Item]) -> bytes:

@@ -12,7 +12,7 @@ from planning.building import Building
 from planning.space import Space
 from protocol.buses.bus import Received
 from protocol.buses.simulated_bus import VirtualTime
-from protocol.keys import route
+from protocol.keys import parse
 from protocol.messages import ActingGrants, Grants, State
 
 KINDS: Final = ("state", "grants", "acting_grants")
@@ -62,11 +62,13 @@ class GroundAudit:
         time.call_at(SAMPLE_PERIOD_S, self._look)
 
     def _hear(self, peer: SimulatedPeer, key: str, payload: bytes) -> None:
-        if route(key)[0] not in KINDS or isinstance(message := read_shared(Received(key, payload)), str):
+        if (address := parse(key)) is None or address.kind not in KINDS:
+            return
+        if isinstance(message := read_shared(Received(key, payload)), str):
             return
         body = message.envelope.body
         now_s = self._time.now_s
-        if isinstance(body, Grants | ActingGrants):
+        if isinstance(body, (Grants, ActingGrants)):
             self.ledger.hear_grants(body, {name: robot.place for name, robot in self._robots.items()}, now_s)
         elif isinstance(body, State) and body.ground is not None and peer.name in self._robots:
             self._see(peer)
@@ -80,8 +82,9 @@ class GroundAudit:
     def _see(self, robot: SimulatedPeer) -> None:
         now_s = self._time.now_s
         after_s = self._pushed_after_s.get(robot.name)
-        has_jumped = self._space.from_above_m(robot.place, self._seen[robot.name]) > self._jumps_m[robot.name]
-        self._seen[robot.name] = robot.place
+        place = robot.place
+        has_jumped = self._space.from_above_m(place, self._seen[robot.name]) > self._jumps_m[robot.name]
+        self._seen[robot.name] = place
         if has_jumped or (after_s is not None and now_s > robot.drives_until_s + after_s):
-            self.ledger.put(robot.name, robot.place)
-        self.ledger.see(robot.name, robot.place, now_s)
+            self.ledger.put(robot.name, place)
+        self.ledger.see(robot.name, place, now_s)

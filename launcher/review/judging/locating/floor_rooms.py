@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Iterator, Sequence
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -57,7 +57,7 @@ class FloorRooms:
 
         The result is None without pairs, and on a floor of one room, where no other room can be named.
         """
-        if not pairs or self._is_one_room():
+        if not pairs or self._is_one_room:
             return None
         return sum(self._is_right(stated, truth) for stated, truth in pairs) / len(pairs)
 
@@ -92,6 +92,7 @@ class FloorRooms:
         names = {place.room and place.room.name for place in (one, other)}
         return len(names) == 1 and self._outlines.number_at(one.position) == self._outlines.number_at(other.position)
 
+    @cached_property
     def _is_one_room(self) -> bool:
         places = self._list_places()
         first = next(places, None)
@@ -111,6 +112,12 @@ class FloorRooms:
     @cached_property
     def _outlines(self) -> RoomOutlines:
         return RoomOutlines(self._floor.polygon)
+
+
+@lru_cache(maxsize=1)
+def rooms_of(plan: Environment, true_floor: Environment | None) -> FloorRooms:
+    """Return the rooms of a floor. Several figures of a mission need them, and dividing a floor takes long."""
+    return FloorRooms(plan, true_floor)
 
 
 def _nearest_on(floor: Environment, position: Point) -> Point:

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import math
 from collections import Counter
 from collections.abc import Sequence
+from itertools import pairwise
 from statistics import fmean
 from typing import Final
 
@@ -210,21 +212,18 @@ def _tolerance_m(agent: Trail, control_hz: float) -> float:
 
 def _holds(rings: Sequence[Sequence[Point]], place: Point, tolerance_m: float) -> bool:
     """Whether a position is inside some rings, or within the tolerance of a ring. A ring within another is a hole."""
-    if not rings:
-        return False
-    begins = np.concatenate([np.asarray(ring) for ring in rings]) - place
-    ends = np.concatenate([np.roll(np.asarray(ring), -1, axis=0) for ring in rings]) - place
-    along = ends - begins
-    share = np.clip(-(begins * along).sum(axis=1) / np.maximum((along**2).sum(axis=1), 1e-18), 0.0, 1.0)
-    nearest = begins + share[:, None] * along
-    if float(np.hypot(*nearest.T).min()) <= tolerance_m:
-        return True
+    x, y = place
+    edges = [edge for ring in rings for edge in pairwise((*ring, *ring[:1]))]
+    crossings = sum(x0 + (y - y0) * (x1 - x0) / (y1 - y0) > x for (x0, y0), (x1, y1) in edges if (y0 <= y) != (y1 <= y))
+    return crossings % 2 == 1 or any(_off_edge_m(place, *edge) <= tolerance_m for edge in edges)
 
-    x0, y0 = begins.T
-    x1, y1 = ends.T
-    crossing = (y0 <= 0.0) != (y1 <= 0.0)
-    right = x0[crossing] - y0[crossing] * (x1 - x0)[crossing] / (y1 - y0)[crossing] > 0.0
-    return bool(right.sum() % 2)
+
+def _off_edge_m(place: Point, start: Point, end: Point) -> float:
+    """Return the distance of a position from a line segment."""
+    x, y = place[0] - start[0], place[1] - start[1]
+    along_x, along_y = end[0] - start[0], end[1] - start[1]
+    share = min(max((x * along_x + y * along_y) / max(along_x**2 + along_y**2, 1e-18), 0.0), 1.0)
+    return math.hypot(x - share * along_x, y - share * along_y)
 
 
 def _equal(estimates: Sequence[tuple[float, str, Estimate]]) -> float | None:

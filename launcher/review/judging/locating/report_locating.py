@@ -17,7 +17,7 @@ import shapely
 
 from agents.core.plug_ins import TRACK
 from agents.estimators.checked_estimator import region_of
-from launcher.review.judging.locating.floor_rooms import FloorRooms
+from launcher.review.judging.locating.floor_rooms import FloorRooms, rooms_of
 from launcher.review.judging.locating.right_room import list_published, true_positions
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.wording import printable
@@ -56,7 +56,7 @@ def measure_locating(trace: MissionTrace, floor: Environment, estimator: str) ->
         estimator: the name of the mission's estimator, or that of the built-in track, which always runs.
     """
     answers = [*_list_answers(trace, estimator)]
-    return judge_answers(estimator, answers, FloorRooms(floor, trace.true_floor)) if answers else None
+    return judge_answers(estimator, answers, rooms_of(floor, trace.true_floor)) if answers else None
 
 
 def list_moments(trace: MissionTrace) -> Iterator[tuple[float, EstimateReport, Point]]:

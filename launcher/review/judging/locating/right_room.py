@@ -10,7 +10,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from launcher.review.judging.locating.floor_rooms import FloorRooms
+from launcher.review.judging.locating.floor_rooms import rooms_of
 from launcher.review.trace.mission_trace import MissionTrace, Trail
 from planning.environment import Environment
 from protocol.messages import EstimateReport, Point
@@ -23,7 +23,7 @@ def measure_right_room(trace: MissionTrace, floor: Environment) -> float | None:
     whose true position is known.
     """
     pairs = [(position, truth) for _, report, truth in list_published(trace) if (position := best_position(report))]
-    return FloorRooms(floor, trace.true_floor).share_right(pairs)
+    return rooms_of(floor, trace.true_floor).share_right(pairs)
 
 
 def best_position(report: EstimateReport) -> Point | None:

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import numpy as np
 import pytest
+import shapely
 
 from agents.core.records import AnyRecord, Estimate, Track
-from launcher.review.judging.locating.report_estimate import EstimateFigures, failures_of, measure_estimates
+from launcher.review.judging.locating.report_estimate import EstimateFigures, _holds, failures_of, measure_estimates
 from launcher.review.trace.mission_trace import MissionTrace
 from protocol.messages import Point
 from tests.agents.belief.locating.estimate_team import make_mission
@@ -76,3 +78,11 @@ def test_ranges_of_a_peer_that_starts_again_are_added() -> None:
 
 def test_without_estimates_there_are_no_figures() -> None:
     assert figures() is None and failures_of(None) == ()
+
+
+def test_rings_hold_the_positions_that_shapely_finds_within_the_tolerance():
+    shape = shapely.box(0, 0, 4, 3).difference(shapely.Point(2, 1.5).buffer(1.0)) | shapely.Point(6, 1).buffer(0.8)
+    rings = [tuple(ring.coords[:-1]) for ring in shapely.get_rings(shapely.get_parts(shape))]
+    for x, y in np.random.default_rng(0).uniform((-1, -1), (8, 4), (300, 2)).tolist():
+        assert _holds(rings, (x, y), 0.2) == (shape.distance(shapely.Point(x, y)) <= 0.2)
+    assert not _holds((), (0.0, 0.0), 0.2)
