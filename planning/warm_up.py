@@ -374,9 +374,11 @@ def find_intervals() -> None:
 
 def read_grid() -> None:
     """Trace the outline of an occupancy grid."""
+    from planning.map_files.grid_distances import measure_depths
     from planning.map_files.grid_outline import outline
 
-    outline(np.ones((4, 4), dtype=np.bool_), np.ones((4, 4)), 1.0)
+    free = np.ones((4, 4), dtype=np.bool_)
+    outline(free, measure_depths(free), 1.0)
 
 
 def trace_radio() -> None:

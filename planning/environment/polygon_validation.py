@@ -63,13 +63,14 @@ def read_ring(points: ArrayLike, index: int) -> Floats:
             if any(isinstance(value, bool) for value in point):
                 ring[row] = np.nan
 
-    lost = np.flatnonzero(~np.isfinite(ring).all(axis=1))
-    if lost.size:
+    largest_m = np.abs(ring).max(initial=0.0)
+    if not math.isfinite(largest_m):
+        lost = np.flatnonzero(~np.isfinite(ring).all(axis=1))
         raise InvalidEnvironment(
             f"{ring_name} has a coordinate that is not a finite number at its point {lost[0] + 1}: correct or delete it"
         )
-    far = np.flatnonzero((np.abs(ring) > FARTHEST_M).any(axis=1))
-    if far.size:
+    if largest_m > FARTHEST_M:
+        far = np.flatnonzero((np.abs(ring) > FARTHEST_M).any(axis=1))
         raise InvalidEnvironment(
             f"{ring_name} has a coordinate beyond {FARTHEST_M:.0f} m at its point {far[0] + 1}: {remedy}"
         )
@@ -134,8 +135,7 @@ def check_rings(walls: Floats, ring_starts: Ints, tolerance: float) -> None:
     kind, i, j, x, y = find_conflict(walls, ring_of_wall, ring_starts, tolerance)
     if kind != NOTHING:
         _refuse_conflict(kind == CROSSES, int(ring_of_wall[i]), int(ring_of_wall[j]), name_place(x, y))
-    rings = [walls[start:end] for start, end in pairwise(ring_starts)]
-    _check_nesting(rings, tolerance)
+    _check_nesting(walls, ring_starts, tolerance)
 
 
 def bound_rings(given: Sequence[ArrayLike], *, validate: bool = True) -> tuple[list[Floats], float]:
@@ -203,18 +203,21 @@ def _refuse_conflict(crosses: bool, first: int, second: int, place: str) -> None
     raise RingsMeet(f"{name_ring(max(first, second))} {verb} {other} at {place}: {remedy}")
 
 
-def _check_nesting(rings: Sequence[Floats], tolerance: float) -> None:
+def _check_nesting(walls: Floats, ring_starts: Ints, tolerance: float) -> None:
     """Refuse wrongly nested rings. The rings do not touch, so it is enough to test one point of each."""
     from planning.environment.point_in_rings import rings_hold
 
-    starts = [ring[0, 0] for ring in rings]
+    rings = [walls[start:end] for start, end in pairwise(ring_starts)]
+    starts = walls[ring_starts[:-1], 0]
     for index, (x, y) in enumerate(starts[1:], start=1):
         if not rings_hold(x, y, rings[0], tolerance):
             raise InvalidEnvironment(
                 f"hole {index} lies outside the outer ring at {name_place(x, y)}: delete it or move it inside"
             )
 
-    tree = shapely.STRtree([shapely.box(*ring.min(axis=(0, 1)), *ring.max(axis=(0, 1))) for ring in rings[1:]])
+    west, south = np.minimum.reduceat(walls[:, 0], ring_starts[1:-1]).T
+    east, north = np.maximum.reduceat(walls[:, 0], ring_starts[1:-1]).T
+    tree = shapely.STRtree(shapely.box(west, south, east, north))
     inner, around = 1 + tree.query(shapely.points(starts[1:])) if len(rings) > 1 else ([], [])
     for index, other in zip(inner, around, strict=True):
         x, y = starts[index]

@@ -145,6 +145,10 @@ def _is_clear(
     right = max(pa[0], pb[0], pc[0], pd[0], p[0])
     low = min(pa[1], pb[1], pc[1], pd[1], p[1])
     high = max(pa[1], pb[1], pc[1], pd[1], p[1])
+    if left < 0 or low < 0 or right >= counts.shape[1] or high > counts.shape[0]:
+        return False
+    if _has_core(pa, pb, p, counts) or _has_core(pb, pc, p, counts) or _has_core(pc, pd, p, counts):
+        return False
 
     for v in range(len(points)):
         w = after[v]
@@ -162,7 +166,7 @@ def _is_clear(
             return False
         if v != d and _cross(p, pd, points[v], points[w]):
             return False
-    return not (_has_core(pa, pb, p, counts) or _has_core(pb, pc, p, counts) or _has_core(pc, pd, p, counts))
+    return True
 
 
 @borrowing

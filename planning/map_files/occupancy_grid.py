@@ -23,7 +23,7 @@ also has the outline of floor and unexplored space together (:attr:`~planning.en
 from __future__ import annotations
 
 import math
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -358,13 +358,9 @@ def _without_crannies(free: Bools, depth: Floats, tolerance: float) -> Bools:
 
     *Near* is √2 times the tolerance: the distance from the centre of a disc to a square corner that the disc touches.
     """
-    core = depth > tolerance
-    if not core.any():
-        return core
-    spacious = free.copy()
-    for strip, distances in _distances_in_strips(~core):
-        spacious[strip] &= distances <= math.sqrt(2) * tolerance
-    return spacious
+    from planning.map_files.grid_distances import find_near
+
+    return free & find_near(depth > tolerance, math.sqrt(2) * tolerance)
 
 
 def _spacious_part(free: Bools, tolerance: float, cell: tuple[int, int] | None) -> _Part | None:
@@ -372,36 +368,16 @@ def _spacious_part(free: Bools, tolerance: float, cell: tuple[int, int] | None) 
 
     Returns None if there are only crannies.
     """
+    from planning.map_files.grid_distances import measure_depths
     from planning.map_files.grid_outline import without_pinches
 
-    depth = _distances(np.pad(free, 1))[1:-1, 1:-1]
+    depth = measure_depths(free)
     if cell is not None:
         depth[cell] = np.inf
     spacious = _without_crannies(free, depth, tolerance)
     if not spacious.any():
         return None
     return _Part(_component(without_pinches(_component(spacious, cell), depth), cell), depth)
-
-
-def _distances(cells: Bools) -> Floats:
-    """Return the distance (h, w), in cells, from each cell to the nearest cell that is not set; 0 for unset cells."""
-    distances = np.empty(cells.shape)
-    for strip, these in _distances_in_strips(cells):
-        distances[strip] = these
-    return distances
-
-
-def _distances_in_strips(cells: Bools) -> Iterator[tuple[slice, Floats]]:
-    """Yield strips of rows with the distances of :func:`_distances`.
-
-    Letting SciPy compute the distances would take four times the memory.
-    """
-    nearest = scipy.ndimage.distance_transform_edt(cells, return_distances=False, return_indices=True)
-    columns = np.arange(cells.shape[1])
-    for first in range(0, len(cells), 256):
-        strip = slice(first, first + 256)
-        rows = np.arange(first, min(first + 256, len(cells)))[:, None]
-        yield strip, np.sqrt((nearest[0, strip] - rows) ** 2 + (nearest[1, strip] - columns) ** 2)
 
 
 def _component(free: Bools, cell: tuple[int, int] | None) -> Bools:
