@@ -10,6 +10,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Final, NamedTuple
 
+import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
@@ -20,6 +21,9 @@ LEAST_M2: Final = 1.0
 
 OVERLAP_M: Final = 0.005
 """Length added to the disc's radius, so that the swept floor meets the walls despite rounding and polygonal arcs."""
+
+_TOUCHES_M: Final = 1e-6
+"""A line this near to the swept floor borders on it."""
 
 
 class NarrowDoor(NamedTuple):
@@ -62,20 +66,20 @@ def find_reach(
     Complexity: two overlays of the map.
     """
     swept = space.polygon.buffer(1.005 * radius_m + OVERLAP_M, quad_segs=16)
-    touched = swept.buffer(1e-6)
-    walls = floor.polygon.boundary
+    parts = shapely.get_parts(floor.polygon.difference(swept))
+    shapely.prepare(swept)
+    walls = shapely.STRtree(np.asarray(shapely.linestrings(floor.walls)))
 
     doors = []
     missed_m2 = 0.0
-    for part in shapely.get_parts(floor.polygon.difference(swept)):
+    for part in parts:
         if part.area < LEAST_M2 or part.buffer(-least_radius_m).is_empty:
             continue
         missed_m2 += part.area
         if towards is not None and not shapely.intersects_xy(part, *towards):
             continue
-        border = part.boundary.intersection(touched)
-        for arc in shapely.get_parts(shapely.line_merge(border)):
-            chord = shapely.LineString([arc.coords[0], arc.coords[-1]])
+        for arc in _find_arcs(part, swept):
+            chord = shapely.LineString(shapely.get_coordinates(arc)[[0, -1]])
             if chord.length > 2.0 * OVERLAP_M:
                 gap = _narrowest(walls, chord, radius_m)
                 doors.append(NarrowDoor((gap.centroid.x, gap.centroid.y), gap.length, part.area))
@@ -84,9 +88,19 @@ def find_reach(
     return FloorReach(1.0 - missed_m2 / floor.polygon.area, tuple(doors))
 
 
-def _narrowest(walls: BaseGeometry, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
+def _find_arcs(part: shapely.Polygon, swept: BaseGeometry) -> list[BaseGeometry]:
+    """The lines along which a part of the floor borders on the swept floor."""
+    corners, rings = shapely.get_coordinates(shapely.get_rings(part), return_index=True)
+    sides = np.stack([corners[:-1], corners[1:]], axis=1)[rings[:-1] == rings[1:]]
+    border = sides[shapely.dwithin(swept, shapely.points(sides.mean(axis=1)), _TOUCHES_M)]
+    return list(shapely.get_parts(shapely.line_merge(shapely.multilinestrings(border)))) if len(border) else []
+
+
+def _narrowest(walls: shapely.STRtree, chord: shapely.LineString, radius_m: float) -> shapely.LineString:
     """The shortest line between the walls at the two ends of a chord. Only walls within ``radius_m`` of it count."""
-    near = shapely.get_parts(shapely.line_merge(walls.intersection(chord.buffer(radius_m))))
+    around = chord.buffer(radius_m)
+    nearby = shapely.multilinestrings(walls.geometries[np.sort(walls.query(around))])
+    near = shapely.get_parts(shapely.line_merge(shapely.intersection(nearby, around)))
     first, last = (int(shapely.distance(near, shapely.Point(end)).argmin()) for end in chord.coords)
     gap: shapely.LineString = chord if first == last else shapely.shortest_line(near[first], near[last])
     return gap

@@ -44,7 +44,7 @@ def describe_reach(preparation: Preparation) -> list[str]:
     person_m = min(person.radius_m for person in mission.person_traits.values())
     for (radius_m, margin_m, side_m), names in sorted(sizes.items(), key=lambda size: sum(size[0][:2])):
         space = ground.room("robots.radius_m", radius_m + margin_m, base, "base.position", radii)
-        share, doors = find_reach(ground.environment, space, radius_m + margin_m, person_m)
+        share, doors = find_reach(ground.environment, space, radius_m + margin_m, person_m, None)
         if not (doors or mission.fleet):
             continue
         who = ", ".join(names) if len(sizes) > 1 else "The robots"

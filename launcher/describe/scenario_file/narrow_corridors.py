@@ -50,9 +50,12 @@ class NarrowCorridor(NamedTuple):
 def find_narrow_corridors(floor: Environment, narrows: Narrows, drivable: Environment) -> list[NarrowCorridor]:
     """Return the corridors that have no lane, the longest first. ``drivable`` is where a robot's centre can be."""
     found = [np.empty((0, 3))]
+    lows = np.minimum(narrows.walls[:, :2], narrows.walls[:, 2:4]) - ON_WALL_M
+    highs = np.maximum(narrows.walls[:, :2], narrows.walls[:, 2:4]) + ON_WALL_M
     for tile in _list_tiles(floor):
         places = tile[floor.contains(tile) & ~floor.space.are_on_stairs(tile)]
-        places = places[find_clear(places, narrows.walls, ON_WALL_M)]
+        is_near = ((lows <= tile[-1]) & (highs >= tile[0])).all(axis=1)
+        places = places[find_clear(places, narrows.walls[is_near], ON_WALL_M)]
         widths_m = narrows.find_lanes(places).widths_m
         found.append(np.column_stack([places, widths_m])[widths_m < narrows.least_width_m])
 
@@ -66,7 +69,7 @@ def find_narrow_corridors(floor: Environment, narrows: Narrows, drivable: Enviro
 
 
 def _list_tiles(floor: Environment) -> list[Floats]:
-    """The points (n, 2) of the grid, tile by tile."""
+    """The points (n, 2) of the grid, tile by tile, each from its lower left to its upper right corner."""
     steps_m = np.arange(0.5 * SPACING_M, TILE_M, SPACING_M)
     tile = np.stack(np.meshgrid(steps_m, steps_m), axis=-1).reshape(-1, 2)
     return [
