@@ -9,7 +9,7 @@ There are s sites, of which site 0 is the base station, and n spots.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Final, TypeAlias
 
 import numpy as np
@@ -23,6 +23,9 @@ BEAM: Final = 40
 MOST_EXTENSIONS: Final = 4
 """Number of extensions of each choice that are kept, from the second router on. Without this limit, near copies of one
 choice would fill the beam."""
+
+ROUNDS: Final = 8
+"""The posts of one relay are tried in this many rounds, so that later rounds skip the spots that are served."""
 
 _Choice: TypeAlias = tuple[int, ...]
 
@@ -76,25 +79,46 @@ def _improve(linked: Bools, values: Floats, choice: _Choice, value: float) -> tu
         value = moves[best]
 
 
-def count_relays_between(first: Bools, among: Bools, last: Bools, most: int) -> Ints:
+def count_relays_between(
+    first: Bools, among: Bools, find_last: Callable[[Ints, Ints], Bools], spots: int, most: int
+) -> Ints:
     """The fewest relays, at least one, of a chain from each site to each spot: (s, n); 0 if ``most`` do not suffice.
 
     Args:
         first: (s, p): the links between the sites and the p posts at which relays can stand.
         among: (p, p): the links between the posts.
-        last: (p, n): the links between the posts and the spots.
+        find_last: returns the links between some posts and some spots, given by their numbers. It is asked for each
+            link at most once, and only while some site lacks a chain to the spot.
+        spots: the number n of spots.
         most: the number of relays.
 
     Complexity: O(s p (p + n)) for each relay.
     """
-    counts = np.zeros((len(first), last.shape[1]), dtype=np.int64)
+    counts = np.zeros((len(first), spots), dtype=np.int64)
+    last = np.zeros((len(among), spots), dtype=np.float32)  # numpy multiplies floats far faster than bools
+    is_asked = np.zeros(len(among), dtype=np.bool_)
+    lacking = np.arange(spots)
     reached = first.copy()
     newest = first
     for relays in range(1, most + 1):
         if not newest.any():
             break
-        ends = newest.astype(np.float32)  # numpy multiplies floats far faster than bools
-        counts[(counts == 0) & (ends @ last > 0.0)] = relays
+        ends = newest.astype(np.float32)
+        is_open = counts[:, lacking] == 0
+        posts = np.flatnonzero(newest.any(axis=0))
+        for turn in range(min(ROUNDS, len(posts))):
+            tried = posts[turn::ROUNDS]
+            unknown = tried[~is_asked[tried]]
+            last[np.ix_(unknown, lacking)] = find_last(unknown, lacking)
+            is_asked[unknown] = True
+
+            sites, served = np.nonzero(is_open & (ends[:, tried] @ last[np.ix_(tried, lacking)] > 0.0))
+            counts[sites, lacking[served]] = relays
+            is_open[sites, served] = False
+            stays = is_open.any(axis=0)
+            lacking = lacking[stays]
+            is_open = is_open[:, stays]
+
         newest = (ends @ among > 0.0) & ~reached
         reached |= newest
     return counts

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import lru_cache
 
 import numpy as np
 
@@ -111,11 +112,28 @@ def limit_links(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
     return graph.relinked(CarryingSight(graph.sight, graph.positions, links), np.where(kept, graph.weights, np.inf))
 
 
+def link_positions(links: LinkModel, positions: Floats) -> Bools:
+    """Return the direct links (N, N) among positions (N, 2), metres. Read only.
+
+    The latest result is kept, because the roadmaps of several teams of one kind have the same placements.
+    """
+    return _link_positions(links, positions.tobytes())
+
+
+@lru_cache(maxsize=1)
+def _link_positions(links: LinkModel, coordinates: bytes) -> Bools:
+    linked = links.matrix(np.frombuffer(coordinates))
+    linked.flags.writeable = False
+    return linked
+
+
 def _link_anew(graph: PlacementGraph, links: LinkModel) -> PlacementGraph:
     sight = graph.sight.sight if isinstance(graph.sight, HeardPlacements) else graph.sight
     if not isinstance(sight, PointSight):
         raise ValueError("links by radio join points, and these placements are cells: use points")
-    lengths_m = links.lengths_m(graph.positions[:, None], graph.positions)
-    weights = np.where(links.matrix(graph.positions), sight.weigh(lengths_m), np.inf)
+    linked = link_positions(links, graph.positions)
+    rows, columns = np.nonzero(linked)
+    weights = np.full(linked.shape, np.inf)
+    weights[linked] = sight.weigh(links.lengths_m(graph.positions.take(rows, 0), graph.positions.take(columns, 0)))
     np.fill_diagonal(weights, 0.0)
     return graph.relinked(HeardPlacements(sight, links), weights)

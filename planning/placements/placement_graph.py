@@ -189,10 +189,12 @@ class PlacementGraph:
         cls, environment: Environment, free: Environment, radius_m: float, points: Floats, visible: Bools
     ) -> PlacementGraph:
         """The placements at some points (N, 2) of ``free``, metres, given which of them see each other, (N, N)."""
-        distances = np.hypot(*(points[:, None] - points).transpose(2, 0, 1))
+        rows, columns = np.nonzero(visible)
+        distances = np.hypot(*(points.take(rows, 0) - points.take(columns, 0)).T)
         # A single placement has no link that could set the scale.
-        sight = PointSight(environment, free, points, float(distances[visible].max()) or 1.0)
-        weights = np.where(visible, sight.weigh(distances), np.inf)
+        sight = PointSight(environment, free, points, float(distances.max()) or 1.0)
+        weights = np.full(visible.shape, np.inf)
+        weights[rows, columns] = sight.weigh(distances)
         np.fill_diagonal(weights, 0.0)
         return cls(
             kind="points",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING
 
 import numpy as np
@@ -21,6 +21,9 @@ from planning.world.door_radii import DoorRadii
 if TYPE_CHECKING:
     from planning.placements.compiled_map import CompiledMap
     from planning.world.corrected_floor import CorrectedFloor
+
+_certain_sight = lru_cache(maxsize=2)(certain_sight)
+"""A command makes several worlds of one floor. They share the map for sight, and all that is derived from it."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -87,7 +90,7 @@ class World:
         floor = (self.drivable or self.free) if drivable else self.free
         key = margin_m, floor is self.free
         if key not in self._sights:
-            self._sights[key] = certain_sight(floor, margin_m, self.anchor)
+            self._sights[key] = _certain_sight(floor, margin_m, tuple(self.anchor))
         return self._sights[key]
 
     @cached_property

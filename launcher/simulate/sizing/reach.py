@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
@@ -93,12 +93,15 @@ class ChainReach:
         self._roadmap = roadmap = roadmap_of(opened.scenario, world)
         self.graph = limit_links(roadmap.graph, roadmap.links)
         """The positions at which relays can stand, and their links without routers."""
-        self.robots: Ints = (self.chains or roadmap).relays_needed(self.spots)
+        self._persons = sum(not person.stays_with for person in scenario.persons.values())
+
+    @cached_property
+    def robots(self) -> Ints:
         """(n,) int: the robots that a chain to each spot needs; ``NO_CHAIN`` if none reaches it.
 
         Carried routers do not count, because a carried router helps only in the walk in which it is dropped.
         """
-        self._persons = sum(not person.stays_with for person in scenario.persons.values())
+        return (self.chains or self._roadmap).relays_needed(self.spots)
 
     def answer_roughly(self) -> RoughAnswer:
         """The shares of the floor that chains reach, and a first guess of the team's size."""

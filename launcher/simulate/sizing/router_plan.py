@@ -26,6 +26,7 @@ from launcher.simulate.sizing.router_sites import find_router_sites
 from planning.environment.certain_sight import pulled_inside
 from planning.links.fixed_links import find_link_chances, find_trunk_links
 from planning.links.router_cover import count_relays_between, grow_cover
+from planning.placements.limited_links import link_positions
 from planning.world.doorways import NARROWEST_M, find_doors
 
 if TYPE_CHECKING:
@@ -222,5 +223,10 @@ class RouterPlanner:
         if (building := links.sight.building) is not None:
             on_storey = links.sight.space.are_on_storey(posts, building.storey_of(base))
             posts = posts[are_reached(graph, [base]) & (on_storey | bool(self._scenario.robots.climbs))]
-        last = links.between(posts, pulled_inside(links.sight, self._spots))
-        return count_relays_between(links.between(sites, posts), links.matrix(posts), last, MOST_ROBOTS)
+        spots = pulled_inside(links.sight, self._spots)
+
+        def find_last(rows: Ints, columns: Ints) -> Bools:
+            return links.between(posts[rows], spots[columns])
+
+        first = links.between(sites, posts)
+        return count_relays_between(first, link_positions(links, posts), find_last, len(spots), MOST_ROBOTS)

@@ -57,7 +57,8 @@ def test_relays_are_counted_as_shortest_paths_count_them():
     first, among, last = (cdist(*ends) < 0.25 for ends in ((sites, posts), (posts, posts), (posts, spots)))
     relays = 1 + shortest_path(among, unweighted=True)
     fewest = np.array([[relays[np.ix_(one, other)].min(initial=np.inf) for other in last.T] for one in first])
-    assert (count_relays_between(first, among, last, 3) == np.where(fewest <= 3, fewest, 0)).all()
+    counts = count_relays_between(first, among, lambda rows, columns: last[np.ix_(rows, columns)], len(spots), 3)
+    assert (counts == np.where(fewest <= 3, fewest, 0)).all()
 
 
 def test_the_chance_of_a_link_is_how_often_it_holds_among_the_radios_that_may_be():
