@@ -17,6 +17,8 @@ LONGEST_SIDE: Final = 2400
 
 _MOST_COPIED_BYTES: Final = 2_000_000
 
+_GRID_SUFFIXES: Final = (".yaml", ".yml")
+
 _OCCUPIED = 0
 _UNEXPLORED = 205
 _FREE = 255
@@ -32,7 +34,7 @@ def open_underlay(plan: OriginalPlan) -> Image.Image:
     suffix = plan.file.suffix.lower()
     if suffix == ".dxf":
         picture = _draw_dxf(plan)
-    elif suffix in {".yaml", ".yml"}:
+    elif suffix in _GRID_SUFFIXES:
         picture = _draw_grid(plan)
     elif is_page(plan.file):
         picture, _ = open_page(plan.file, plan.page, f"{plan.file.name}#page=1")
@@ -98,5 +100,8 @@ def underlay_as_webp(plan: OriginalPlan) -> bytes:
     if plan.file.name.endswith(".plan.webp") and plan.file.stat().st_size <= _MOST_COPIED_BYTES:
         return plan.file.read_bytes()  # saved with a map before; each new encoding would blur it more
     encoded = io.BytesIO()
-    picture.save(encoded, "WEBP", quality=85, method=2)
+    if plan.file.suffix.lower() in _GRID_SUFFIXES:  # with so few greys, this is quicker and smaller
+        picture.save(encoded, "WEBP", lossless=True, quality=0, method=0)
+    else:
+        picture.save(encoded, "WEBP", quality=85, method=2)
     return encoded.getvalue()
