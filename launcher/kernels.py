@@ -16,6 +16,7 @@ from __future__ import annotations
 import contextlib
 import fcntl
 import gc
+import hashlib
 import os
 import resource
 import subprocess
@@ -353,7 +354,7 @@ def _name_lists(parts: Sequence[str], kind: str) -> dict[str, str]:
     digests = {}
     for package in set(map(_package, parts)):
         sources = sorted([*(root / package).rglob("*.py"), *(root / "maps" / "compilation").glob("*.py")])
-        digests[package] = digest(*(source.read_bytes() for source in sources))
+        digests[package] = digest(*(hashlib.sha256(source.read_bytes()).hexdigest() for source in sources))
     return {part: f"{kind}/{part}-{digests[_package(part)]}.list" for part in parts}
 
 

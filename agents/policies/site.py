@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 from typing import Final
 
 import numpy as np
+import scipy
 from numpy.typing import ArrayLike
-from scipy.optimize import linear_sum_assignment
 
 from agents.core.mission_seed import present_run
 from agents.policies.chain_planner import ChainPlanner
@@ -117,7 +117,7 @@ class Site:
         names = list(relays)
         goals = self._leave_doors(relays.values(), place, situation.obstacles)
         drives_m = np.array([self.geodesics.lengths(robots[name], np.array(goals)) for name in names])
-        rows = linear_sum_assignment(np.square(np.nan_to_num(drives_m.T, posinf=UNREACHABLE_M)))[1]
+        rows = scipy.optimize.linear_sum_assignment(np.square(np.nan_to_num(drives_m.T, posinf=UNREACHABLE_M)))[1]
         return {names[row]: goal for row, goal in zip(rows, goals, strict=True)}
 
     def _leave_doors(self, goals: Iterable[Point], place: Point, obstacles: Sequence[Point]) -> list[Point]:

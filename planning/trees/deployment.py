@@ -14,8 +14,8 @@ from itertools import pairwise
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
+import scipy
 from numpy.typing import NDArray
-from scipy.optimize import linear_sum_assignment
 from scipy.sparse import coo_array
 from scipy.sparse.csgraph import connected_components
 
@@ -213,7 +213,7 @@ def identify_robots(costs: NDArray[np.float64]) -> NDArray[np.int64]:
     if robots < places:
         raise TooFewRobots(f"{places} positions need {places} robots, but there are only {robots}")
     try:
-        chosen, filled = linear_sum_assignment(costs)
+        chosen, filled = scipy.optimize.linear_sum_assignment(costs)
     except ValueError:
         raise TooFewRobots(f"no assignment of {robots} robots fills all of the {places} positions") from None
     by_place = np.empty(places, dtype=np.int64)

@@ -38,7 +38,7 @@ from functools import cached_property
 from typing import Final, NamedTuple
 
 import numpy as np
-from scipy.optimize import linear_sum_assignment
+import scipy
 from scipy.spatial.distance import cdist
 
 from agents.belief.links.link_margins import AMPLE_DB, GOOD_DB
@@ -354,5 +354,5 @@ def _hand_out(problem: CoverProblem, drives_s: Floats, chosen: list[int]) -> lis
     exchange.
     """
     squares = np.minimum(drives_s, 1e4) ** 2 * (1.0 - LEAST_EXCHANGE_SAVING * np.eye(len(chosen)))
-    handed = [chosen[column] for column in linear_sum_assignment(squares)[1]]
+    handed = [chosen[column] for column in scipy.optimize.linear_sum_assignment(squares)[1]]
     return handed if price_cover(problem, handed) <= price_cover(problem, chosen) + MOST_EXCHANGE_COST else chosen

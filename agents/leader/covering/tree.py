@@ -14,7 +14,6 @@ from collections.abc import Mapping
 from itertools import combinations, pairwise
 from typing import Final, Literal
 
-import networkx as nx
 import numpy as np
 
 from agents.belief.tracking.demand import Demand
@@ -40,6 +39,8 @@ def read_tree(team: Team, request: PlanRequest, demands: Mapping[str, Demand], g
     ``goals`` are metres in the map frame. A robot that has to charge stays a relay at its current position until
     another robot can replace it.
     """
+    import networkx as nx  # imported late: that takes a quarter of a second, and most teams take no posts
+
     routers = request.links.working_routers
     persons = {name: tuple(one.middle.tolist()) for name, one in demands.items()}
     members = {team.base: team.base_position, **goals, **routers, **persons}

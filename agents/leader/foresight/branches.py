@@ -22,7 +22,7 @@ from dataclasses import dataclass
 from typing import Final, Literal, NamedTuple, TypeAlias
 
 import numpy as np
-from scipy.optimize import linear_sum_assignment
+import scipy
 
 from planning.arrays import Bools, Floats
 from planning.trees.steiner import steiner_tree
@@ -210,7 +210,7 @@ class Brancher:
             posts.append((self._drives_s[:, parties[party].reached_from].min(axis=1), set(party)))
 
         costs_s = [drives_s + SWITCH_S * self._would_switch(served) for drives_s, served in posts]
-        rows, columns = linear_sum_assignment(np.reshape(costs_s, (len(posts), len(self._names))))
+        rows, columns = scipy.optimize.linear_sum_assignment(np.reshape(costs_s, (len(posts), len(self._names))))
         return {self._names[column]: posts[row][1] for row, column in zip(rows, columns, strict=True)}
 
     def _would_switch(self, served: Collection[str]) -> Bools:

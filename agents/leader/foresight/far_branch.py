@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Final
 
 import numpy as np
-from scipy.optimize import linear_sum_assignment
+import scipy
 
 from agents.leader.foresight.cost_term import CostTerm
 from agents.leader.foresight.moves import RobotMoves
@@ -53,7 +53,7 @@ class FarBranch(CostTerm):
         if scene.network.links.radio is None and is_guessed and (spares := _list_left_behind(scene)):
             efforts_s2 = np.minimum([one.efforts_s2[0] for one in spares], NEVER_S**2)
             stops = _choose_chain(scene, efforts_s2.min(axis=0), [one.row for one in spares])
-            rows, columns = linear_sum_assignment(efforts_s2[:, stops])
+            rows, columns = scipy.optimize.linear_sum_assignment(efforts_s2[:, stops])
             self._posts = {spares[row].row: int(stops[column]) for row, column in zip(rows, columns, strict=True)}
 
     def cost(self, robot: RobotMoves) -> Floats | None:

@@ -22,7 +22,7 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 import numpy as np
-from scipy.optimize import linear_sum_assignment
+import scipy
 from scipy.sparse.csgraph import shortest_path
 
 from agents.leader.foresight.constants import FORESIGHT_COSTS, ITINERARY
@@ -114,7 +114,8 @@ class ItineraryMaker:
         moments += round(passed_s / self.step_s)
         kept = before.ways[:, np.clip(moments, 0, before.ways.shape[1] - 1)]
         # Match robots to paths by position, not by name: robots exchange their goals.
-        ways[FIRST_ROBOT:] = kept[linear_sum_assignment(np.square(places[:, None] - kept[:, 0]).sum(axis=2))[1]]
+        squares = np.square(places[:, None] - kept[:, 0]).sum(axis=2)
+        ways[FIRST_ROBOT:] = kept[scipy.optimize.linear_sum_assignment(squares)[1]]
         trusted = passed_s <= ITINERARY.trusted_s
         return Draft(self, ways, end, left_s, trusted=trusted).rethink(moves, 1 if trusted else 0)
 

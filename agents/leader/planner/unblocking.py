@@ -12,8 +12,8 @@ from itertools import permutations
 from typing import Final
 
 import numpy as np
+import scipy
 from msgspec import structs
-from scipy.optimize import linear_sum_assignment
 from scipy.spatial.distance import cdist
 
 from agents.leader.drives.detours import Blocked, find_detours
@@ -66,7 +66,7 @@ def hand_over_posts(plan: Plan, request: PlanRequest, fleet: Fleet) -> Plan:
         return plan
 
     weights = [SPARE_WEIGHT if one.spare else 1.0 for one in plan.placements]
-    posts, rows = linear_sum_assignment((np.square(np.minimum(lengths_m, UNREACHABLE_M)) * weights).T)
+    posts, rows = scipy.optimize.linear_sum_assignment((np.square(np.minimum(lengths_m, UNREACHABLE_M)) * weights).T)
     heirs = {names[post]: names[row] for post, row in zip(posts, rows, strict=True)}
     placements = (
         placement if lengths_m[row, post] < math.inf else structs.replace(placement, position=places[names[row]])

@@ -6,8 +6,6 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any
 
-import networkx as nx
-
 from agents.policies.learned.observer import Observer, find_goals, read_actions
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Posts, Situation
@@ -78,6 +76,8 @@ class LearnedPolicy:
 
     def _find_relays(self, goals: Mapping[str, Point], person: Point) -> list[tuple[str, Point]] | None:
         """The fewest robots whose goals join the base station to the person, from there outward; None if none do."""
+        import networkx as nx  # imported late: that takes a quarter of a second, and every policy imports this module
+
         members = [("", self._site.base), *goals.items(), ("", person)]
         positions = [position for _, position in members]
         links = nx.from_numpy_array(self._site.roadmap.links.linked(positions, positions))

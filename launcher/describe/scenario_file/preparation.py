@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import cache
+from importlib import import_module
 from pathlib import Path
 
 from msgspec import structs
@@ -170,7 +171,8 @@ def _prepare(
     policy = checked_policy(file, scenario)
     scenario = scenario.with_discs([name for name, choice in drivers.items() if takes_only_paths(load(choice, ()))])
     sensors = sensors_of(file, scenario)
-    warm_up(announce, _kernel_parts_of_scenario(scenario))
+    compiled = _kernel_parts_of_scenario(scenario)
+    warm_up(announce, compiled)
 
     for caveat in ground.describe_caveats():
         announce(caveat if scenario.storeys else f"{Path(scenario.map or '').name}: {caveat}")
@@ -184,7 +186,8 @@ def _prepare(
     estimator = checked_estimator(file, scenario, environment)
     mission = with_heights(structs.replace(mission, sensors=sensors, estimator=estimator))
     check_sensor_options(file, scenario, mission)
-    warm_up(announce, kernel_parts(mission, environment))  # adds the kernels of a reference policy
+    if further := [part for part in kernel_parts(mission, environment) if part not in compiled]:
+        warm_up(announce, further)  # such as the kernels of a reference policy
     _check_faults(file, scenario, mission)
     check_reach(file, mission)
 
@@ -301,6 +304,7 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
 
     This also loads the code and the tables that planning needs, before mission time begins.
     """
+    import_module("scipy.optimize")  # the first plan may not need it, and a later one must not wait for it
     places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
     roadmap = casting.roadmap
     targets = []
