@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from launcher.commands.options import ScenarioOrMap, open_and_tell
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.garbage import brief_command
 from launcher.terminal import busy, err, plainly, tell, warn
 from launcher.wording import counted
 
@@ -20,7 +21,7 @@ def check(scenario: ScenarioOrMap) -> None:
     Also say how far the team reaches, which doors and corridors are too narrow, whether the robots take posts, and who
     drives on if the team splits.
     """
-    with plainly():
+    with plainly(), brief_command():
         opened = open_and_tell(scenario)
         file = opened.file
         read = opened.read

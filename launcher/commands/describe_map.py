@@ -43,6 +43,7 @@ from launcher.describe.scenario_file.scenario import (
     is_packaged,
     read_scenario,
 )
+from launcher.garbage import brief_command
 from launcher.plan.placements import PlacementOptions, place, price
 from launcher.terminal import LONGEST_S, busy, check_option, plainly, print_json, print_table, read_point, tell
 from launcher.wording import text_of, text_of_size
@@ -126,7 +127,7 @@ def show(
     context: typer.Context,
 ) -> None:
     """Describe a map, say roughly how many robots it needs, and draw it. Without MAP: list the maps."""
-    with plainly():
+    with plainly(), brief_command():
         if name is None:
             _list_maps(as_json)
             return

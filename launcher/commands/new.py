@@ -15,6 +15,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault, read_scenari
 from launcher.describe.starter.kinds import GENERIC, KINDS
 from launcher.describe.starter.offered_agents import RobotAgent
 from launcher.describe.starter.radios import RADIOS, RadioName
+from launcher.garbage import brief_command
 from launcher.terminal import check_option, out, plainly, read_point
 
 
@@ -75,7 +76,7 @@ def new(
     ] = None,
 ) -> None:
     """Make a map and a short scenario of a floor plan, place routers, and try them. No file is overwritten unasked."""
-    with plainly():
+    with plainly(), brief_command():
         check_option("--robots", robots, 0, MOST_ROBOTS)
         check_option("--routers", routers, 0, MOST_ROUTERS)
         check_option("--north", north_deg, -360, 360)

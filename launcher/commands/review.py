@@ -11,6 +11,7 @@ import typer
 from launcher.commands.ending import conclude_with_report, print_failures, print_verdict, write_report
 from launcher.commands.options import AsJson, GifOption, Verbose, check_folder, check_moving_picture, check_page
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.garbage import brief_command
 from launcher.terminal import busy, plainly, print_json, print_table, tell, warn
 
 if TYPE_CHECKING:
@@ -70,7 +71,7 @@ def review(
     """Print the verdict of a run, and open its recording or write a page about it."""
     from launcher.describe.scenario_file.run_folder import RECORDINGS, RunFolder
 
-    with plainly():
+    with plainly(), brief_command():
         check_page(report)
         check_moving_picture(picture)
         check_map_file(map_file)

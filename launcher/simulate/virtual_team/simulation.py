@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import gc
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
@@ -16,6 +14,7 @@ from agents.mission import Mission
 from agents.peer.composition import Casting
 from agents.user_logs import recording_user_logs
 from launcher.describe.scenario_file.fault_timetable import Timetable
+from launcher.garbage import seldom_collected
 from launcher.review.trace.kept_records import KeptRecords
 from launcher.review.trace.lean_records import without_drawings
 from launcher.review.trace.mission_trace import MissionTrace
@@ -34,9 +33,6 @@ if TYPE_CHECKING:
 
 UNTIL_TOLD_S: Final = 60.0
 """Duration of a mission that does not state its duration."""
-
-COLLECTED_AFTER: Final = (50_000, 20, 100)
-"""Thresholds of the garbage collector during a mission. A mission keeps many objects, and leaves few cycles behind."""
 
 COUNTED_S: Final = 1.0
 """Time between two records of what the peers have sent."""
@@ -214,7 +210,7 @@ def simulate(
             observe(time_s, peer, what)
 
     casting = Casting(mission, environment) if casting is None else casting.recast(mission)
-    with seeded(mission.seed), _seldom_collected():
+    with seeded(mission.seed), seldom_collected():
         team = SimulatedTeam(mission, casting, record, faults=faults, loss=loss)
         with recording_user_logs(recorder, lambda: team.time.now_s):
             if conduct is None:
@@ -227,14 +223,3 @@ def simulate(
         )
         testimony = None if team.physics is None else team.physics.testimony
         return replace(trace, testimony=testimony, breaches=tuple(team.breaches.values()))
-
-
-@contextmanager
-def _seldom_collected() -> Iterator[None]:
-    """Run the garbage collector less often within this context."""
-    before = gc.get_threshold()
-    gc.set_threshold(*COLLECTED_AFTER)
-    try:
-        yield
-    finally:
-        gc.set_threshold(*before)
