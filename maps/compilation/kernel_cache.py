@@ -14,9 +14,13 @@ from __future__ import annotations
 import pickle
 import zlib
 from collections.abc import Callable
+from functools import cache, partial
 from typing import Any, Final
 
+import numba.cpython.hashing  # noqa: F401  (it defines symbols that machine code may need)
+from llvmlite.binding import parse_assembly, parse_bitcode
 from numba.core.compiler import CompileResult
+from numba.core.runtime import rtsys
 from numba.core.serialize import dumps
 
 from maps.compilation.digest import digest, digest_function
@@ -48,8 +52,7 @@ class KernelCache:
         content = read_file(name)
         if content is None:
             return None
-        target_context.refresh()
-        found = CompileResult._rebuild(target_context, *pickle.loads(zlib.decompress(content)))
+        found = self._rebuild(target_context, *pickle.loads(zlib.decompress(content)))
         _notify(name)
         return found
 
@@ -64,6 +67,18 @@ class KernelCache:
             _notify(name, str(problem))
         else:
             _notify(name)
+
+    def _rebuild(self, target_context: Any, library: Any, description: Any, *rest: Any) -> CompileResult:
+        """Load a kernel's machine code. Its intermediate code is parsed only if a caller has to be compiled."""
+        rtsys.initialize(target_context)  # numba's own cache sets up the whole compiler, which takes half a second
+        if not self._dispatcher.targetoptions.get("no_cpython_wrapper"):  # numba would find this name by parsing
+            target_context.codegen()._engine._defined_symbols.add(description.llvm_cpython_wrapper_name)
+
+        name, kind, (machine_code, intermediate_code) = library
+        nothing = parse_assembly("").as_bitcode()
+        found = CompileResult._rebuild(target_context, (name, kind, (machine_code, nothing)), description, *rest)
+        found.library._get_module_for_linking = cache(partial(parse_bitcode, intermediate_code))
+        return found
 
     def _name(self, signature: Any, codegen: Any) -> str:
         function = self._dispatcher.py_func
