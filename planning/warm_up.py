@@ -146,6 +146,7 @@ def weigh_moves() -> None:
 
     links = LinkModel(rooms, 10.0)
     links.matrix(POINTS)
+    links.carries(POINTS, POINTS)
     price_breaks(ones[0], tracks, tracks, tracks, ones[0], 1.0, links.tables, links.tables)
     measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
     measure_hold_ups(POINTS[0], tracks[:, 1:].copy(), tracks, ones[0], 1.0, rooms.triangles)

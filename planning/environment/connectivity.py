@@ -15,6 +15,7 @@ from planning.kernel import kernel
 def laplacian(adjacency: ArrayLike) -> Floats:
     """The graph Laplacian L = D − A of an adjacency (n, n): (n, n) float, symmetric, rows summing to 0."""
     links = _read_adjacency(adjacency).astype(np.float64)
+    np.fill_diagonal(links, 0.0)
     return np.diag(links.sum(axis=1)) - links
 
 
@@ -47,7 +48,6 @@ def _read_adjacency(adjacency: ArrayLike) -> Bools:
     links = np.array(adjacency, dtype=np.bool_, order="C")
     if links.ndim != 2 or links.shape[0] != links.shape[1]:
         raise ValueError(f"an adjacency is a square matrix, this one has the shape {links.shape}")
-    np.fill_diagonal(links, False)
     return links
 
 

@@ -194,11 +194,14 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
 @kernel
 def visible_places(points: Floats, places: Floats, triangles: Triangulation) -> Bools:
     """Which places (n, 2) each of some points (m, 2) sees, metres: (m, n) bool. O(m (n + v s)) for v places in view."""
-    sorted_places = sort_places(places, triangles)
+    are_many = len(places) > _MOST_TESTED_SINGLY
+    sorted_places = sort_places(places if are_many else places[:0], triangles)
     seen = np.empty((len(points), len(places)), np.bool_)
+    near = np.ones(len(places), np.bool_)
     for i in range(len(points)):
         x, y = points[i]
-        near = may_see(x, y, sorted_places, triangles)
+        if are_many:
+            near = may_see(x, y, sorted_places, triangles)
         at = find_triangle(x, y, triangles[0], triangles[2], triangles[3])
         for j in range(len(places)):
             seen[i, j] = near[j] and sees_from(at, x, y, places[j, 0], places[j, 1], triangles)

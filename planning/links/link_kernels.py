@@ -145,13 +145,31 @@ def linked_from(located: tuple[int, int], px: float, py: float, qx: float, qy: f
     return groups != 0 and groups & locate(qx, qy, links)[1] != 0
 
 
+@borrowing
+@callee
+def _carries_anywhere(
+    px: float, py: float, qx: float, qy: float, max_length: float, dead: Floats, has_layers: bool
+) -> bool:
+    if has_layers and abs(qx - px) > APART_M:
+        return _carries_across(px, py, qx, qy, max_length, dead)
+    return carries(px, py, qx, qy, max_length, dead)
+
+
 @kernel
 def pairs_carry(p: Floats, q: Floats, max_length: float, dead: Floats, has_layers: bool) -> Bools:
     """:func:`carries` for ``p[i]`` and ``q[i]``, each (n, 2): (n,) bool."""
     found = np.empty(len(p), np.bool_)
     for i in range(len(p)):
-        if has_layers and abs(q[i, 0] - p[i, 0]) > APART_M:
-            found[i] = _carries_across(p[i, 0], p[i, 1], q[i, 0], q[i, 1], max_length, dead)
-        else:
-            found[i] = carries(p[i, 0], p[i, 1], q[i, 0], q[i, 1], max_length, dead)
+        found[i] = _carries_anywhere(p[i, 0], p[i, 1], q[i, 0], q[i, 1], max_length, dead, has_layers)
+    return found
+
+
+@kernel
+def keep_carrying(seen: Bools, p: Floats, q: Floats, max_length: float, dead: Floats, has_layers: bool) -> Bools:
+    """Of the lines of sight (m, n) from positions p (m, 2) to positions q (n, 2), those that carry: (m, n) bool."""
+    found = np.empty((len(p), len(q)), np.bool_)
+    for i in range(len(p)):
+        px, py = p[i, 0], p[i, 1]
+        for j in range(len(q)):
+            found[i, j] = seen[i, j] and _carries_anywhere(px, py, q[j, 0], q[j, 1], max_length, dead, has_layers)
     return found

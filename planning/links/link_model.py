@@ -19,7 +19,7 @@ from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.environment.places_in_view import visible_places
 from planning.environment.sight_across import places_see_across
-from planning.links.link_kernels import LinkTables, pairs_carry
+from planning.links.link_kernels import LinkTables, keep_carrying, pairs_carry
 from planning.links.radio_links import AUDIBLE, KEPT, NOTHING_DB, RadioLinks, heard_places, pairs_spare_db
 from planning.plane import all_beside
 from planning.radio.path_loss import fading_margin_db, surviving_share
@@ -139,10 +139,10 @@ class LinkModel:
 
         The result is negative for a link that lacks the required margin.
         """
-        starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
         assert self.radio is not None
-        found: Floats = pairs_spare_db(_read(starts), _read(ends), *self._radio_tables)
-        return found.reshape(starts.shape[:-1])
+        starts, ends, shape = _pair_up(p, q)
+        found: Floats = pairs_spare_db(starts, ends, *self._radio_tables)
+        return found.reshape(shape)
 
     def expected_margins_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """The median power above the sensitivity of links from p to q, dB. Shapes broadcast.
@@ -150,10 +150,14 @@ class LinkModel:
         The least margin, about -4 dB, stands for no link. With links by sight, the result is 30 dB for a link, and
         otherwise that least margin.
         """
+        starts, ends, shape = _pair_up(p, q)
         if self.radio is None:
-            starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
-            return np.where(self.direct(_read(starts), _read(ends)), IN_SIGHT_DB, NOTHING_DB).reshape(starts.shape[:-1])
-        return np.asarray(np.maximum(self._audible.spare_db(p, q), 0.0) * self.carries(p, q) + NOTHING_DB)
+            return np.where(self.direct(starts, ends), IN_SIGHT_DB, NOTHING_DB).reshape(shape)
+
+        spare_db: Floats = np.maximum(pairs_spare_db(starts, ends, *self._audible._radio_tables), 0.0)
+        if self._refuses:
+            spare_db *= self._carry(starts, ends)
+        return (spare_db + NOTHING_DB).reshape(shape)
 
     @cached_property
     def _audible(self) -> LinkModel:
@@ -166,12 +170,13 @@ class LinkModel:
 
     def carries(self, p: ArrayLike, q: ArrayLike) -> Bools:
         """Whether links from p to q would carry messages if no wall were in their way. p and q, (..., 2), broadcast."""
-        starts, ends = np.broadcast_arrays(np.asarray(p, dtype=np.float64), np.asarray(q, dtype=np.float64))
-        if not self._refuses:
-            return np.ones(starts.shape[:-1], dtype=np.bool_)
+        starts, ends, shape = _pair_up(p, q)
+        return self._carry(starts, ends).reshape(shape)
+
+    def _carry(self, starts: Floats, ends: Floats) -> Bools:
         has_layers = self.sight.building is not None
-        found: Bools = pairs_carry(_read(starts), _read(ends), float(self.max_length_m), self._dead_ends, has_layers)
-        return found.reshape(starts.shape[:-1])
+        found: Bools = pairs_carry(starts, ends, float(self.max_length_m), self._dead_ends, has_layers)
+        return found
 
     @overload
     def direct(self, p: Position, q: Position) -> bool: ...
@@ -184,7 +189,7 @@ class LinkModel:
         else:
             seen = self.spare_db(p, q) >= 0.0
             seen = seen if np.ndim(seen) else bool(seen)
-        if not self._refuses or not np.any(seen):
+        if not self._refuses or seen is False:
             return seen
         return bool(self.carries(p, q)) if isinstance(seen, bool) else seen & self.carries(p, q)
 
@@ -223,9 +228,9 @@ class LinkModel:
     def _carrying(self, seen: Bools, points: Floats, others: Floats) -> Bools:
         if not self._refuses:
             return seen
-        rows, columns = np.nonzero(seen)
-        linked = np.zeros_like(seen)
-        linked[rows, columns] = self.carries(points[rows], others[columns])
+        has_layers = self.sight.building is not None
+        limits = float(self.max_length_m), self._dead_ends, has_layers
+        linked: Bools = keep_carrying(np.ascontiguousarray(seen), _read(points), _read(others), *limits)
         return linked
 
     def add_routers(self, direct: Bools, points: Floats, others: Floats) -> Bools:
@@ -245,6 +250,16 @@ class LinkModel:
         rows = _read(points)
         columns = _read(others)
         return self.add_routers(self.between(rows, columns), rows, columns)
+
+
+def _pair_up(p: ArrayLike, q: ArrayLike) -> tuple[Floats, Floats, tuple[int, ...]]:
+    """Broadcast positions (..., 2) into starts (n, 2) and ends (n, 2) for the kernels, and return the shape (...)."""
+    shape = np.broadcast(p, q).shape
+    starts = np.empty(shape)
+    ends = np.empty(shape)
+    starts[...] = p
+    ends[...] = q
+    return starts.reshape(-1, 2), ends.reshape(-1, 2), shape[:-1]
 
 
 def _read(points: ArrayLike) -> Floats:
