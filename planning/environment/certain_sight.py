@@ -37,20 +37,22 @@ def certain_sight(environment: Environment, margin_m: float, containing: ArrayLi
     return environment.inflated(margin_m, containing, pieces_per_quarter=PIECES_PER_QUARTER)
 
 
-def pulled_inside(environment: Environment, points: ArrayLike) -> Floats:
+def pulled_inside(environment: Environment, points: ArrayLike, within_m: float = math.inf) -> Floats:
     """Return points (n, 2), metres, with each point outside free space replaced by the nearest free point.
 
     A body may be nearer to a wall than the margin. Usually the map of :func:`certain_sight` still has a free point
     within the margin of the body. An observer that sees this point sees the body too. O(n) for points near free space.
+
+    A point that is ``within_m`` or farther from free space stays where it is, which saves a long search.
     """
     places = np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
-    _pull_inside(places, environment.triangles)
+    _pull_inside(places, environment.triangles, float(within_m))
     return places
 
 
 @borrowing
 @kernel
-def _pull_inside(places: Floats, triangles: Triangulation) -> None:
+def _pull_inside(places: Floats, triangles: Triangulation, within_m: float) -> None:
     """Move points into free space, in place.
 
     The search covers a square of grid cells, which grows until no wall outside it can be nearer.
@@ -67,7 +69,7 @@ def _pull_inside(places: Floats, triangles: Triangulation) -> None:
 
         column = int(min(max((x - grid[0]) * grid[2], 0.0), columns - 1.0))
         row = int(min(max((y - grid[1]) * grid[2], 0.0), rows - 1.0))
-        least = np.inf
+        least = within_m * within_m
         reach = 0
 
         while least > (reach / grid[2]) ** 2 and reach < max(columns, rows):

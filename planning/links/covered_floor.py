@@ -73,8 +73,8 @@ def _find_rows(
     xs = np.arange(left + 0.5 * pitch_m, right + 0.5 * pitch_m, pitch_m)
     ys = np.arange(bottom + 0.5 * pitch_m, top + 0.5 * pitch_m, pitch_m)
     centres = np.stack(np.meshgrid(xs, ys), axis=2).reshape(-1, 2)
-    points = pulled_inside(free, centres)
-    covered = np.hypot(*(points - centres).T) <= pitch_m
+    points = pulled_inside(free, centres, pitch_m)
+    covered = free.contains(points)
     covered[covered] = are_in(points[covered])
     row, edge = np.nonzero(np.diff(covered.reshape(len(ys), len(xs)), axis=1, prepend=False, append=False))
     return np.column_stack([left + pitch_m * edge.reshape(-1, 2), ys[row[::2]]])

@@ -19,6 +19,7 @@ from scipy.spatial import KDTree
 from scipy.spatial.distance import cdist
 
 from planning.arrays import Bools, Float32s, Floats, Ints
+from planning.environment.certain_sight import pulled_inside
 from planning.environment.places_in_view import visible_places
 from planning.method_cache import cache_method
 from planning.placements.placement_graph import PlacementGraph
@@ -152,8 +153,8 @@ class Lattice:
 
         A moved point is useful if it sees no neighbour among the grid points ``free`` (f, 2).
         """
-        moved = np.reshape([self._graph.geodesics.nearest(point) for point in walled], (-1, 2))
-        moved = moved[np.hypot(*(moved - walled).T) < 0.5 * HEXAGON * self._spacing_m]
+        moved = pulled_inside(self._graph.free, walled, 0.5 * HEXAGON * self._spacing_m)
+        moved = moved[self._graph.free.contains(moved)]
         rows, columns = np.nonzero(cdist(moved, free) <= self._spacing_m)
         has_neighbour = self._graph.free.line_of_sight(moved[rows], free[columns])
         return np.delete(moved, rows[has_neighbour], axis=0)
