@@ -13,6 +13,7 @@ from typing import Final, Literal
 import numpy as np
 from numpy.typing import ArrayLike
 
+from agents.belief.tracking.forecast import Forecaster
 from agents.belief.tracking.samples import spread
 from agents.belief.tracking.search_map import SearchMaps
 from agents.core.briefing import Briefing, RobotTraits
@@ -90,6 +91,8 @@ class Roadmap:
         """Least distance between the positions of two robots."""
         self.link_placements = cache_method(self._link_placements, 1)
         """The direct links (N, N) among the placements under a link model. Do not modify them."""
+        self.forecaster = cache_method(self._make_forecaster, None)
+        """The forecaster for persons with a top speed, m/s. The planner and the advice share it, and so its cache."""
 
     def on(self, world: World) -> Roadmap:
         """The roadmap of the same team in another world."""
@@ -172,6 +175,9 @@ class Roadmap:
     def destinations(self) -> GeodesicTable:
         """The person's shortest paths to positions all over the floor."""
         return spread(self.world.space(self.team.person_radius_m, self.team.first_person.start).geodesics)
+
+    def _make_forecaster(self, speed_m_s: float) -> Forecaster:
+        return Forecaster(self.destinations, speed_m_s)
 
     @cached_property
     def search_maps(self) -> SearchMaps:

@@ -23,7 +23,7 @@ import math
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 
@@ -31,6 +31,7 @@ from agents.belief.tracking.constants import FORECAST
 from agents.belief.tracking.habit import share_of_errands
 from agents.belief.tracking.track import ParticleTrack
 from planning.arrays import Floats, Ints
+from planning.method_cache import cache_method
 from planning.paths.geodesic import NO_WAY_M
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
@@ -47,6 +48,9 @@ point this far behind them."""
 
 REST_S: Final = 1.0
 """A standing person is expected to set off after this time."""
+
+KEPT_TRACKS: Final = 8
+"""Number of tracks whose likely goals are cached. The planner and the advice forecast the same track several times."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -104,6 +108,27 @@ class PathForecast:
         return replace(self, places=np.ascontiguousarray(self.places[:, moments]), rested_s=self.rested_s[:, moments])
 
 
+class _Intentions(NamedTuple):
+    """From which of s starts the person may walk to which of g goals, whatever the times of a forecast are."""
+
+    starts: Floats
+    """(s, 2), metres, in free space."""
+    shares: Floats
+    """(s,), sum 1: the probability of each start."""
+    rests_s: Floats
+    """(s,): the time until the person sets off from each start."""
+    goals: Ints
+    """(g,): the rows of the goals in the table of all goals."""
+    chances: Floats
+    """(g,), sum 1: the probability of each goal."""
+    owners: Ints
+    """(g,): the start of the path to each goal."""
+    ends_s: Floats
+    """(g,): when the person arrives at each goal."""
+    purpose: float
+    stands: float
+
+
 class Forecaster:
     """Makes forecasts on one map.
 
@@ -117,6 +142,7 @@ class Forecaster:
         self._geodesics = goals.geodesics
         self._speed_m_s = speed_m_s
         self._space = goals.geodesics.environment.space
+        self._intentions = cache_method(self._guess_intentions, KEPT_TRACKS)
 
     def of_track(
         self,
@@ -140,16 +166,35 @@ class Forecaster:
         if goal is not None:
             return self._of_walk_to(goal, course, times_s)
 
-        # Weigh all goals from a few representative particles, and choose some goals.
+        intended = self._intentions(course, held_course)
+        goals = intended.goals
+
+        # One path leads to each goal, and one path stays at each start.
+        walks = np.empty((len(goals) + len(intended.starts), len(times_s), 2))
+        walks[len(goals) :] = intended.starts[:, None]
+        for number, (start, rests_s) in enumerate(zip(intended.starts, intended.rests_s, strict=True)):
+            (own,) = (intended.owners == number).nonzero()
+            walks[own] = self._walk(start, goals[own], times_s - rests_s)
+        ends_s = np.concatenate([intended.ends_s, np.zeros(len(intended.starts))])
+
+        stays = FORECAST.stays if seen else FORECAST.hides
+        chances = np.concatenate([(1.0 - stays) * intended.chances, stays * intended.shares])
+        rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
+        purpose = intended.purpose
+        return PathForecast(walks, chances, rested_s, purpose, 1.0 - purpose, seen * intended.stands, self._space)
+
+    def _guess_intentions(self, course: ParticleTrack, held_course: Point | None) -> _Intentions:
+        """Weigh all goals from a few representative particles, and choose some goals."""
         places, velocities, shares = _gather(course)
-        starts = [self._geodesics.nearest(place) for place in places]
+        starts = np.array([self._geodesics.nearest(place) for place in places])
         away_m = np.array([self._measure_m(start) for start in starts])
-        errands = share_of_errands(course, self._geodesics, self._speed_m_s)
-        wishes = velocities
-        if held_course is not None:
+        if held_course is None:
+            errands = share_of_errands(course, self._geodesics, self._speed_m_s)
+            wishes = velocities
+        else:
             errands = FORECAST.errands
             wishes = np.tile(self._speed_m_s * np.array(held_course), (len(starts), 1))
-        likely = np.array([self._weigh(*one, errands) for one in zip(starts, wishes, away_m, strict=True)])
+        likely = np.array([self._weigh(*each, errands) for each in zip(starts, wishes, away_m, strict=True)])
         likely *= shares[:, None]
         goals, chances = self._choose(likely.sum(axis=0), shares @ away_m)
 
@@ -158,22 +203,18 @@ class Forecaster:
         draws = (np.arange(len(goals)) * 0.618 + 0.5) % 1.0
         owners = (np.cumsum(likely[:, goals], axis=0) < draws * likely[:, goals].sum(axis=0)).sum(axis=0)
 
-        # One path leads to each goal, and one path stays at each start.
-        walks = np.empty((len(goals) + len(starts), len(times_s), 2))
-        ends_s = np.zeros(len(walks))
-        for number, (start, velocity) in enumerate(zip(starts, velocities, strict=True)):
-            rests_s = REST_S * (1.0 - np.hypot(*velocity) / self._speed_m_s)
-            own = np.flatnonzero(owners == number)
-            walks[own] = self._walk(start, goals[own], times_s - rests_s)
-            ends_s[own] = rests_s + away_m[number, goals[own]] / self._speed_m_s
-            walks[len(goals) + number] = start
-
-        stays = FORECAST.stays if seen else FORECAST.hides
-        chances = np.concatenate([(1.0 - stays) * chances, stays * shares])
-        purpose = (FORECAST.strolls - errands) / (FORECAST.strolls - FORECAST.errands)
-        stands = seen * self._chance_of_standing(course)
-        rested_s = np.maximum(times_s - ends_s[:, None], 0.0)
-        return PathForecast(walks, chances, rested_s, purpose, 1.0 - purpose, stands, self._space)
+        rests_s = REST_S * (1.0 - np.hypot(*velocities.T) / self._speed_m_s)
+        return _Intentions(
+            starts=starts,
+            shares=shares,
+            rests_s=rests_s,
+            goals=goals,
+            chances=chances,
+            owners=owners,
+            ends_s=rests_s[owners] + away_m[owners, goals] / self._speed_m_s,
+            purpose=(FORECAST.strolls - errands) / (FORECAST.strolls - FORECAST.errands),
+            stands=self._chance_of_standing(course),
+        )
 
     def of_path(self, way: Floats, times_s: Floats) -> PathForecast:
         """The forecast for a person at the beginning of their announced path (m, 2), metres, at these times (t,)."""
@@ -266,7 +307,7 @@ class Forecaster:
     def _walk(self, start: Floats, goals: Ints, times_s: Floats) -> Floats:
         """The positions (g, t, 2) of a person who walks from ``start`` to each of g goals at top speed."""
         geodesics = self._geodesics
-        walked_m = np.tile(times_s * self._speed_m_s, (len(goals), 1))
+        walked_m = (times_s * self._speed_m_s)[None].repeat(len(goals), axis=0)
         return drive(start, self._goals.places[goals], walked_m, geodesics.environment.triangles, geodesics.paths)
 
 

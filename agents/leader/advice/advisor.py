@@ -39,7 +39,7 @@ from agents.leader.advice.waiting import STANDING_SHARE
 from agents.policies.assignment import rebuild
 from agents.policies.robot_modes import Mode
 from planning.links.link_model import LinkModel
-from planning.paths.polyline import length
+from planning.paths.polyline import length, tail
 from planning.space import Space
 from planning.steering.rollouts import MOMENT_S
 from protocol.messages import Advice, DeploymentOrder, DrivingReport, Point, RobotTask, State
@@ -444,8 +444,8 @@ def _follow_intention(state: State, driving: DrivingReport, space: Space) -> tup
         return (state.position,), 0.0
 
     intended = (state.position, *driving.intention)
-    intended_m = length(np.array(intended))
-    rest = [point for end, point in enumerate(state.path, 1) if length(np.array(state.path[:end])) > intended_m]
+    intended_m = length(intended)
+    rest = [(x, y) for x, y in tail(state.path, intended_m)[1:].tolist()] if state.path else []
     if rest and (across := space.project(intended[-1], rest[0])) != intended[-1] and space.find_transitions(state.path):
         rest.insert(0, across)  # the intended trajectory crosses the end of a flight of stairs
     return (*intended, *rest), intended_m / (MOMENT_S * len(driving.intention))

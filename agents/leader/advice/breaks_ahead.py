@@ -10,7 +10,7 @@ A *pace* is a share of the person's full speed. The *members* are the base stati
 from __future__ import annotations
 
 import math
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Final, NamedTuple
@@ -21,7 +21,6 @@ from scipy.spatial.distance import cdist
 from agents.belief.links.link_belief import LinkBelief
 from agents.belief.links.link_margins import AMPLE_DB, FAILING_DB, LinkFailure, Margins
 from agents.belief.tracking.demand import guess_positions
-from agents.belief.tracking.forecast import Forecaster
 from agents.belief.tracking.target import Target
 from agents.core.briefing import Person
 from agents.leader.drives.travel_time import drive_s
@@ -37,6 +36,8 @@ from protocol.messages import Point
 
 MOMENTS_S: Final = np.array([0.4, 0.8, 1.2, 1.6, 2.2, 3.0, 4.0])
 """The times ahead at which the links are checked."""
+
+_DURATIONS_S: Final = np.diff(MOMENTS_S, prepend=0.0)
 
 STEP_M: Final = 0.1
 """Spacing of the positions on a forecast path."""
@@ -130,7 +131,7 @@ class AdviceRequest:
         track = self.person.track
         return track is not None and track.is_stepped and guess is not None and guess[1] <= STEPPED_M
 
-    @property
+    @cached_property
     def position(self) -> Point:
         """Where the person most likely is."""
         if self.person.track is None:
@@ -175,21 +176,18 @@ class BreaksAhead:
         steps = np.rint((request.walked_m + speed_m_s * (before_s + after_s)) / STEP_M).astype(np.int64)
         paths, chances = self.forecast_paths(request.person, STEP_M * np.arange(steps.max() + 1))
 
-        # Where the members are at each moment: (k, t, 2).
+        # Where the members are at each moment: (t, k, 2).
         tracks = np.array(
-            [walk(np.array(one.path), one.speed_m_s * (head_start_s + MOMENTS_S)) for one in request.members]
+            [walk(member.path, member.speed_m_s * (head_start_s + MOMENTS_S)) for member in request.members]
         )
-        tracks = pulled_inside(links.sight, tracks.reshape(-1, 2)).reshape(tracks.shape)
+        tracks = tracks.swapaxes(0, 1)
+        tracks = pulled_inside(links.sight, tracks).reshape(tracks.shape)
 
         hidden = np.empty(steps.shape)
-        for moment in range(len(MOMENTS_S)):
-            members = tracks[:, moment]
-            believed = links.radio and request.belief.between(members, members)
-            direct = believed.margins_db >= FAILING_DB if believed else links.matrix(members)
-            labels = np.asarray(component_labels(links.add_routers(direct, members, members)))
-            seen = links.linked(members[labels == labels[0]], paths[:, steps[:, moment]].reshape(-1, 2)).any(axis=0)
+        for moment, joined in enumerate(_find_joined(request, tracks)):
+            seen = links.linked(joined, paths[:, steps[:, moment]]).any(axis=0)
             hidden[:, moment] = chances @ ~seen.reshape(len(paths), -1)
-        return [float(seconds) for seconds in hidden @ np.diff(MOMENTS_S, prepend=0.0)]
+        return [float(seconds) for seconds in hidden @ _DURATIONS_S]
 
     def expect_gains(
         self, request: AdviceRequest | None, failure: LinkFailure, goals: Sequence[Point]
@@ -262,13 +260,27 @@ class BreaksAhead:
         """The person's shortest path from a position to where they came in."""
         return self.way_back(position, self._person.start)
 
-    @cached_property
-    def _forecaster(self) -> Forecaster:
-        return Forecaster(self._roadmap.destinations, self._person.speed_m_s)
-
     def forecast_paths(self, person: Target, along_m: Floats) -> tuple[Floats, Floats]:
         """The positions (p, m, 2) at m distances along each likely path, and the chances (p,) of the paths."""
         if person.track is None or person.has_route:
             return walk(np.array(person.announced_path), along_m)[None], np.ones(1)
-        forecast = self._forecaster.of_track(person.track, along_m / self._person.speed_m_s, goal=person.leaves_at)
+        speed_m_s = self._person.speed_m_s
+        forecast = self._roadmap.forecaster(speed_m_s).of_track(
+            person.track, along_m / speed_m_s, goal=person.leaves_at
+        )
         return forecast.places, forecast.chances
+
+
+def _find_joined(request: AdviceRequest, tracks: Floats) -> Iterator[Floats]:
+    """For each moment of the members' tracks (t, k, 2), the positions of those that are joined to the base station."""
+    links = request.links
+    if links.radio is None:
+        direct = [links.matrix(members) for members in tracks]
+    else:
+        belief = request.belief
+        model_db = belief.predict_db(tracks[:, :, None], tracks[:, None])
+        direct = [belief.between(*each).margins_db >= FAILING_DB for each in zip(tracks, tracks, model_db, strict=True)]
+
+    for members, linked in zip(tracks, direct, strict=True):
+        labels = component_labels(links.add_routers(linked, members, members))
+        yield members[labels == labels[0]]

@@ -12,7 +12,7 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from agents.belief.tracking.forecast import Forecaster, PathForecast
+from agents.belief.tracking.forecast import PathForecast
 from agents.belief.tracking.target import Target
 from agents.core.briefing import Ranging, Rates, Team
 from agents.leader.drives.kept_links import KeptLinks
@@ -62,7 +62,6 @@ class SceneMaker:
         self._radio = briefing.radio
         self._ranging = briefing.ranging
         self._roadmap = site.roadmap
-        self._forecaster = lru_cache(partial(Forecaster, site.roadmap.destinations))
         self.model = MoveModel(
             site.roadmap.graph,
             site.base,
@@ -150,7 +149,7 @@ class SceneMaker:
 
     def forecast(self, target: Target, hideout: Point | None = None) -> PathForecast:
         """Where a target may be at the model's forecast times. A sought target is assumed to stand at ``hideout``."""
-        forecaster = self._forecaster(self._speed_m_s(target))
+        forecaster = self._roadmap.forecaster(self._speed_m_s(target))
         times_s = self.model.forecast_times_s
         if hideout is not None:
             return PathForecast.standing_at(np.array(hideout), len(times_s), self.model.graph.free.space)

@@ -40,7 +40,10 @@ def uncross(scene: MoveScene) -> Ints:
     pairs = np.argwhere(np.triu(through | (meet & going & going[:, None]), 1))
 
     owners = np.arange(len(moves))
-    for pair in (*pairs, *pairs):  # one exchange can make another worthwhile
+    has_exchanged = False
+    for number, pair in enumerate((*pairs, *pairs)):  # one exchange can make another worthwhile
+        if number == len(pairs) and not has_exchanged:
+            break
         if going[pair].all() and scene.homeward.keys() & pair.tolist():
             continue  # a robot on its way to charge would be turned back
 
@@ -52,6 +55,7 @@ def uncross(scene: MoveScene) -> Ints:
             continue
         if math.hypot(times_s[0][1], times_s[1][0]) < math.hypot(times_s[0][0], times_s[1][1]) - SAME_M:
             owners[pair] = owners[pair[::-1]]
+            has_exchanged = True
     return owners
 
 

@@ -358,8 +358,10 @@ def _time_in_sight(roadmap: Roadmap, plan: Plan, request: PlanRequest, target: T
     watcher = request.onset.places[last_relay(plan) or roadmap.team.base]
     gone_m = request.lead_s * speed_m_s
     in_reach_m = request.links.max_length_m - float(np.hypot(*(possible - watcher).T).max()) - gone_m
-    in_sight_s = time_in_sight(request.links.sight, watcher, possible, speed_m_s, gone_m)
-    return min(LONGEST_SIGHT_S, in_sight_s, max(in_reach_m, 0.0) / speed_m_s)
+    sight = request.links.sight
+    if in_reach_m <= 0.0 or not np.all(sight.line_of_sight(watcher, possible[sight.contains(possible)])):
+        return 0.0
+    return min(LONGEST_SIGHT_S, time_in_sight(sight, watcher, possible, speed_m_s, gone_m), in_reach_m / speed_m_s)
 
 
 def _without_last_link(plan: Plan, request: PlanRequest) -> Plan:

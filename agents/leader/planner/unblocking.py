@@ -127,17 +127,26 @@ def _find_heirs(goals: Mapping[str, Point], request: PlanRequest, fleet: Fleet) 
     def drives_m(*pairs: tuple[str, str]) -> float:
         return math.hypot(*(drive_m(fleet[a], places[a], goals[owners[b]], request.blocked) for a, b in pairs))
 
-    for robot, other in [*permutations(owners, 2)] * 2:  # two passes, as one swap can call for another
+    def should_swap(robot: str, other: str) -> bool:
         swapped = ((robot, other), (other, robot))
         apart_m = fleet[robot].clear_radius_m + fleet[other].clear_radius_m
         if not _meet_in_passage(fleet[robot], paths[robot], paths[other], apart_m):
-            continue
-
+            return False
         both_fit = all(fleet[a] is fleet[b] or fleet[a].graph.free.contains([goals[owners[b]]])[0] for a, b in swapped)
-        if both_fit and drives_m(*swapped) < drives_m((robot, robot), (other, other)) - GAIN_M:
-            owners[robot], owners[other] = owners[other], owners[robot]
-            for name in (robot, other):
-                paths[name] = _sample_path(fleet[name], places[name], goals[owners[name]], request.blocked)
+        return both_fit and drives_m(*swapped) < drives_m((robot, robot), (other, other)) - GAIN_M
+
+    def swap_pairs() -> bool:
+        has_swapped = False
+        for robot, other in permutations(owners, 2):
+            if should_swap(robot, other):
+                has_swapped = True
+                owners[robot], owners[other] = owners[other], owners[robot]
+                for name in (robot, other):
+                    paths[name] = _sample_path(fleet[name], places[name], goals[owners[name]], request.blocked)
+        return has_swapped
+
+    if swap_pairs():
+        swap_pairs()  # one swap can call for another
     return {owner: name for name, owner in owners.items() if owner != name}
 
 
