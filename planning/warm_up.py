@@ -68,7 +68,7 @@ def pass_walls() -> None:
     """Count the walls on some links, and find which of these links work by radio."""
     from planning.environment.walls_crossed import walls_crossed
     from planning.links.link_model import LinkModel
-    from planning.links.nearest_links import find_nearest_links
+    from planning.links.nearest_links import correct_by_readings, find_nearest_links
     from planning.links.radio_links import KEPT, RadioLinks
     from planning.radio.radio_model import RadioModel
 
@@ -78,7 +78,12 @@ def pass_walls() -> None:
     links = LinkModel(rooms, radio=RadioLinks(radio, radio.known, KEPT))
     links.matrix(POINTS)
     links.spare_db(POINTS, POINTS)
-    find_nearest_links(np.ones((1, 2)), np.ones((1, 2)), 2.0)
+
+    margins_db = links.expected_margins_db(POINTS[:, None], POINTS)
+    known = np.ones((1, 2, 2))
+    find_nearest_links(known, POINTS, POINTS, 2.0)
+    doubts_db = links.doubts_db(POINTS, POINTS, margins_db)
+    correct_by_readings(margins_db, doubts_db, POINTS, POINTS, known, np.ones(1), np.ones(1))
 
 
 def cross_layers() -> None:

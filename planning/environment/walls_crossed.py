@@ -48,7 +48,7 @@ def trace_links(environment: Environment, p: ArrayLike, q: ArrayLike) -> TracedL
     ends = np.array(q, dtype=np.float64).reshape(-1, 2)
     if environment.building is None:
         walls = _count_walls(environment, starts, ends)
-        pieces = np.stack([starts, ends], axis=1)[None]
+        pieces = np.concatenate([starts, ends], axis=1).reshape(1, -1, 2, 2)
         return TracedLinks(np.hypot(*(ends - starts).T), walls, np.zeros(len(starts)), pieces)
 
     lines = trace_lines(np.ascontiguousarray(starts), np.ascontiguousarray(ends), environment.layer_table)
@@ -62,7 +62,7 @@ def trace_links(environment: Environment, p: ArrayLike, q: ArrayLike) -> TracedL
 
 def _count_walls(environment: Environment, starts: Floats, ends: Floats) -> Ints:
     counts = np.zeros(len(starts), dtype=np.int64)
-    hidden = np.flatnonzero(~np.atleast_1d(environment.line_of_sight(starts, ends)))
+    (hidden,) = np.logical_not(environment.line_of_sight(starts, ends)).nonzero()
     if len(hidden):
         stretches = count_walls_between(starts[hidden], ends[hidden], environment.wall_grid)
         counts[hidden] = np.maximum(stretches, 1)  # a blocked line has one wall, even if it barely enters the wall

@@ -20,7 +20,15 @@ from planning.environment.connectivity import component_labels
 from planning.environment.places_in_view import visible_places
 from planning.environment.sight_across import places_see_across
 from planning.links.link_kernels import LinkTables, keep_carrying, pairs_carry
-from planning.links.radio_links import AUDIBLE, KEPT, NOTHING_DB, RadioLinks, heard_places, pairs_spare_db
+from planning.links.radio_links import (
+    AUDIBLE,
+    KEPT,
+    NOTHING_DB,
+    RadioLinks,
+    find_doubts_db,
+    heard_places,
+    pairs_spare_db,
+)
 from planning.plane import all_beside
 from planning.radio.path_loss import fading_margin_db, surviving_share
 from planning.radio.radio_map import RadioMap
@@ -131,8 +139,11 @@ class LinkModel:
 
     def lengths_m(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """The lengths of links from p to q as seen from above, also between storeys. Shapes (..., 2) broadcast."""
-        arms = np.subtract(q if self.sight.building is None else all_beside(q, p), p)
-        return np.asarray(np.hypot(arms[..., 0], arms[..., 1]))
+        starts = np.asarray(p)
+        ends = np.asarray(q) if self.sight.building is None else all_beside(q, p)
+        dx = ends[..., 0] - starts[..., 0]
+        dy = ends[..., 1] - starts[..., 1]
+        return np.asarray(np.sqrt(dx * dx + dy * dy))  # several times as fast as `hypot`
 
     def spare_db(self, p: ArrayLike, q: ArrayLike) -> Floats:
         """Return the margin of radio links from p to q beyond the required margin, dB. Shapes broadcast.
@@ -158,6 +169,14 @@ class LinkModel:
         if self._refuses:
             spare_db *= self._carry(starts, ends)
         return (spare_db + NOTHING_DB).reshape(shape)
+
+    def doubts_db(self, points: ArrayLike, others: ArrayLike, margins_db: Floats) -> Floats:
+        """The standard deviations (m, n) of the expected margins (m, n) from ``points`` (m, 2) to ``others`` (n, 2)."""
+        if self.radio is None:
+            return np.zeros(margins_db.shape)
+        _, table, layers = self._audible._radio_tables
+        found: Floats = find_doubts_db(_read(points), _read(others), margins_db, table, len(layers) > 0)
+        return found
 
     @cached_property
     def _audible(self) -> LinkModel:

@@ -16,7 +16,7 @@ from planning.arrays import Bools, Floats
 from planning.environment.sight_across import count_walls_on, trace_line
 from planning.environment.wall_grid import count_walls
 from planning.kernel import borrowing, callee, kernel
-from planning.plane import APART_M
+from planning.plane import APART_M, PITCH_M
 from planning.radio.coverage import LEAST_SHARE, LIVE_SHARE, PLANNED_SHARE
 from planning.radio.path_loss import (
     BREAK_M,
@@ -52,6 +52,9 @@ AUDIBLE: Final = Caution(LEAST_SHARE, 0.0)
 
 NOTHING_DB: Final = fading_margin_db(LEAST_SHARE)
 """The margin below which a link carries nothing."""
+
+LEAST_WALL_DB: Final = 6.0
+"""Least loss that is assumed for a wall when the number of walls is estimated from a loss."""
 
 MOST_CELLS: Final = 10_000_000
 """Largest number of cells in the grid of places. Even the largest building has fewer, so only a false message from a
@@ -133,6 +136,12 @@ def _spare_in_sight_db(length_m: float, table: Floats) -> float:
 
 @borrowing
 @callee
+def _doubt_db(walls: float, table: Floats) -> float:
+    return math.sqrt(max(table[_A] + table[_B] * walls + table[_C] * walls * walls, 0.0))
+
+
+@borrowing
+@callee
 def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats) -> float:
     """Return the margin of the link from p to q beyond the required one, dB. A negative result is not exact.
 
@@ -146,8 +155,7 @@ def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: F
     if left_db < 0.0:
         return float(left_db)
     count = count_walls(px, py, qx, qy, walls, 1 + int(left_db / max(table[_WALL], 1e-3)))
-    doubt_db = math.sqrt(max(table[_A] + table[_B] * count + table[_C] * count * count, 0.0))
-    return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * doubt_db)
+    return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * _doubt_db(float(count), table))
 
 
 @callee
@@ -197,3 +205,23 @@ def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, l
                 qx, qy = others[j, 0], others[j, 1]
                 heard[i, j] = _spare_anywhere_db(px, py, qx, qy, walls, table, layers) >= 0.0
     return heard
+
+
+@kernel
+def find_doubts_db(points: Floats, others: Floats, margins_db: Floats, table: Floats, has_layers: bool) -> Floats:
+    """Return the standard deviations (m, n) of the margins (m, n) from ``points`` (m, 2) to ``others`` (n, 2), dB.
+
+    A doubt grows with the number of walls, which is estimated from the loss that is not due to distance. The table must
+    be that of the caution :data:`AUDIBLE`.
+    """
+    doubts_db = np.empty((len(points), len(others)))
+    wall_db = max(table[_WALL], LEAST_WALL_DB)
+    for i in range(len(points)):
+        for j in range(len(others)):
+            dx = others[j, 0] - points[i, 0]
+            dy = others[j, 1] - points[i, 1]
+            if has_layers:
+                dx -= PITCH_M * round(dx / PITCH_M)
+            in_sight_db = _spare_in_sight_db(math.sqrt(dx * dx + dy * dy), table) + NOTHING_DB
+            doubts_db[i, j] = _doubt_db(max(in_sight_db - margins_db[i, j], 0.0) / wall_db, table)
+    return doubts_db

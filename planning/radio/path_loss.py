@@ -26,7 +26,7 @@ FAR_DB = 35.0
 
 def first_metre_db(radio: RadioModel) -> float:
     """Loss over the first metre, dB."""
-    return 40.05 + 20.0 * float(np.log10(radio.frequency_ghz / 2.4))
+    return 40.05 + 20.0 * math.log10(radio.frequency_ghz / 2.4)
 
 
 def path_loss_db(radio: RadioModel, distance_m: Floats, walls: Ints) -> Floats:

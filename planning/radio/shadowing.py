@@ -33,14 +33,18 @@ class Shadowing:
         # Two-dimensional spectrum of exp(-a / D): a wave number is below k with probability 1 - 1 / sqrt(1 + (k D)²).
         number = np.sqrt((1.0 - rng.random((2, WAVES))) ** -2 - 1.0) / CORRELATED_M
         angle = rng.uniform(0.0, 2.0 * np.pi, (2, WAVES))
-        self._waves = np.stack([number * np.cos(angle), number * np.sin(angle)], axis=1)
-        self._phases = rng.uniform(0.0, 2.0 * np.pi, WAVES)
+        first, second = np.stack([number * np.cos(angle), number * np.sin(angle)], axis=1)
+        self._of_start = np.hstack([first, second])
+        """(2, 2 WAVES), 1/m: the wave vectors at a link's start, for the link itself and then for the link reversed."""
+        self._of_end = np.hstack([second, first])
+        self._phases = np.tile(rng.uniform(0.0, 2.0 * np.pi, WAVES), 2)
         self._scale_db = deviation_db / np.sqrt(WAVES)
 
     def between(self, p: Floats, q: Floats) -> Floats:
         """Additional loss between ``p[i]`` and ``q[i]``, each (n, 2) metres: (n,) dB, 0 on average."""
-        there = p @ self._waves[0] + q @ self._waves[1] + self._phases
-        back = q @ self._waves[0] + p @ self._waves[1] + self._phases
+        # Single precision is ten times as fast, and errs by far less than a radio can measure.
+        waves = np.cos((p @ self._of_start + q @ self._of_end + self._phases).astype(np.float32))
+
         # One direction alone has a variance of WAVES / 2. The two are independent unless the ends are near each other.
-        loss_db: Floats = self._scale_db * (np.cos(there) + np.cos(back)).sum(axis=1)
+        loss_db: Floats = self._scale_db * (waves[:, :WAVES] + waves[:, WAVES:]).sum(axis=1, dtype=np.float64)
         return loss_db

@@ -2,7 +2,8 @@
 
 The model gives a first margin. The nearest reading corrects that margin, after M. A. Hsieh et al., "Maintaining network
 connectivity and performance in robot teams". The reading may come from a present link or from a failed link. The doubt
-is zero at a reading, and grows with the distance until it equals the model's doubt.
+is zero at a reading, and grows with the distance until it equals the model's doubt
+(:mod:`planning.links.nearest_links`).
 
 The evidence consists of positions and decibels, and every voter gathers it (:mod:`agents.belief.links.margin_monitor`).
 So the belief outlasts a change of planner, leader or map.
@@ -25,27 +26,11 @@ from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.connectivity import component_labels
 from planning.links.link_model import LinkModel
-from planning.links.nearest_links import find_nearest_links
+from planning.links.nearest_links import correct_by_readings, find_nearest_links
 from planning.links.radio_links import NOTHING_DB
-from planning.radio.path_loss import path_loss_db
-
-SHADOW_M = 6.0
-"""A reading above the model adds a gain to the links near it. The gain falls to 1/e over this distance, as shadowing
-does."""
-
-LOSS_FADE_M = 4.0
-"""A reading below the model adds a loss to the links near it. The loss falls to 1/e over this distance. An unknown wall
-may be the cause, so most of the loss remains over the first half of this distance."""
-
-FARTHEST_M = 12.0
-"""Distance beyond which a reading has no effect."""
 
 SAME_M: Final = 1.5
 """A link whose ends are within this distance of the ends of a failed link is not tried again."""
-
-WALL_DB: Final = 6.0
-"""If the model gives a link this much more loss than a measured link, the link is taken to pass one more wall. The
-reading then does not reduce the link's doubt."""
 
 GRAZING_DB: Final = 9.0
 """A link that just misses a wall counts as only this much better than a link through that wall."""
@@ -92,7 +77,7 @@ class LinkBelief:
     floor: Environment
     measured: Margins
 
-    @property
+    @cached_property
     def drawn(self) -> LinkModel:
         """The model on the map as drawn."""
         return _on_floor(self.links, self.floor)
@@ -102,28 +87,12 @@ class LinkBelief:
 
         ``model_db`` (m, n) are the model's margins of these links, for a caller that keeps them in a table.
         """
-        model_db = self.predict_db(points[:, None], others) if model_db is None else model_db
-        margins_db = model_db.copy()
-        doubts_db = self._doubt_model(points, others, model_db)
-
+        starts = np.array(points, dtype=np.float64, order="C")
+        ends = np.array(others, dtype=np.float64, order="C")
+        margins_db = self.predict_db(starts[:, None], ends) if model_db is None else model_db.copy()
+        doubts_db = self.links.doubts_db(starts, ends, margins_db)
         if self.measured.readings:
-            ends, read_db, surprises_db = self._surprises
-            rows, away_m = find_nearest_links(cdist(ends[:, 0], points), cdist(ends[:, 1], others), FARTHEST_M)
-            is_near = rows >= 0
-            rows = rows[is_near]
-            away_m = away_m[is_near]
-            near_db = model_db[is_near]
-
-            likeness = np.exp(-away_m / SHADOW_M)
-            lost_db = read_db[rows] - near_db
-            # A reading's gain may be due to a signal that goes round a wall. A link without that wall gets no such
-            # gain, because the model has not subtracted the wall's loss.
-            credit_db = np.maximum(surprises_db[rows] + np.minimum(lost_db + WALL_DB, 0.0), 0.0) * likeness
-            margins_db[is_near] += credit_db + np.minimum(surprises_db[rows], 0.0) * np.exp(
-                -((away_m / LOSS_FADE_M) ** 2)
-            )
-            # A gain that the model cannot explain, such as a signal that comes round a corner, may end with any step.
-            doubts_db[is_near] = np.hypot(doubts_db[is_near], credit_db) * (1.0 - likeness * (lost_db <= WALL_DB))
+            correct_by_readings(margins_db, doubts_db, starts, ends, *self._surprises)
         return Believed(margins_db, doubts_db)
 
     def drop_failed(self, linked: Bools, stops: Floats) -> Bools:
@@ -137,7 +106,7 @@ class LinkBelief:
         if not (fails := (read_db + surprises_db < FAILING_DB) & (surprises_db < 0.0)).any():
             return linked
         near = np.flatnonzero(cdist(ends[fails, 0], stops).min(axis=0) < SAME_M)
-        rows, _ = find_nearest_links(cdist(ends[:, 0], stops[near]), cdist(ends[:, 1], stops[near]), SAME_M)
+        rows = find_nearest_links(ends, stops[near], stops[near], SAME_M)
         linked = linked.copy()
         linked[np.ix_(near, near)] &= ~(fails[rows] & (rows >= 0))
         return linked
@@ -169,22 +138,12 @@ class LinkBelief:
         found = [self.between(group, points).sure_db.max(axis=0) for group in self.router_groups]
         return np.reshape(found, (-1, len(points)))
 
-    def _doubt_model(self, points: Floats, others: Floats, model_db: Floats) -> Floats:
-        """The model's doubt. It grows with the number of walls, estimated from the loss not due to distance."""
-        if (radio := self.links.radio) is None:
-            return np.zeros_like(model_db)
-        known = radio.known
-        lengths_m = self.links.lengths_m(points[:, None], others)
-        in_sight_db = radio.radio.budget_db - known.offset_db - path_loss_db(radio.radio, lengths_m, np.array(0))
-        walls = (in_sight_db - model_db).clip(0.0) / max(known.wall_db, WALL_DB)
-        return np.asarray(np.sqrt(np.polynomial.polynomial.polyval(walls, known.variances).clip(0.0)))
-
     @cached_property
     def _surprises(self) -> tuple[Floats, Floats, Floats]:
         """The informative readings in both directions: ends (r, 2, 2), the model's margins, and the residuals."""
         readings = self.measured.readings
-        ends = np.array([(one.ends, one.before) for one in readings])
-        measured_db = [one.margin_db for one in readings]
+        ends = np.array([(reading.ends, reading.before) for reading in readings], dtype=np.float64)
+        measured_db = np.array([reading.margin_db for reading in readings])
         p = ends[:, :, 0]
         q = ends[:, :, 1]
 
@@ -192,17 +151,16 @@ class LinkBelief:
         # that the two ends have driven in that second.
         model_db = self.predict_db(p, q)
         most_db = self.drawn.expected_margins_db(p, q).max(axis=1)
-        most_db = np.where(np.ptp(ends, axis=1).max(axis=(1, 2)) > MOVED_M, most_db, model_db.max(axis=1))
-        known_db = np.where(np.equal(measured_db, math.inf), most_db.clip(WHOLE_DB), measured_db).clip(NOTHING_DB)
+        has_moved = np.abs(ends[:, 0] - ends[:, 1]).max(axis=(1, 2)) > MOVED_M
+        most_db = np.where(has_moved, most_db, model_db.max(axis=1))
+        known_db = np.maximum(np.where(measured_db == math.inf, np.maximum(most_db, WHOLE_DB), measured_db), NOTHING_DB)
         surprises_db = known_db - known_db.clip(model_db.min(axis=1), most_db)
 
         is_informative = (known_db > NOTHING_DB) | (surprises_db < 0.0)
         now = ends[is_informative, 0]
-        return (
-            np.vstack([now, now[:, ::-1]]),
-            np.tile(model_db[is_informative, 0], 2),
-            np.tile(surprises_db[is_informative], 2),
-        )
+        read_db = model_db[is_informative, 0]
+        surprises_db = surprises_db[is_informative]
+        return np.concatenate([now, now[:, ::-1]]), np.concatenate([read_db] * 2), np.concatenate([surprises_db] * 2)
 
 
 @lru_cache(8)

@@ -84,23 +84,24 @@ def _choose_chain(scene: MoveScene, efforts_s2: Floats, spares: list[int]) -> In
     chances = scene.outlook.find_chances_beyond(scene.standing_chain)
     is_far = ~network.linked[[1 + row for row in scene.rows if row not in spares]].any(axis=0)
     chances = np.where(is_far & (chances >= LEAST_CHANCE), chances, 0.0)
-    is_fit = ~scene.model.mouths.contain(network.stops.positions)
-
-    # For each length, the least effort of a chain from the base station to each stop, and the stop before it.
-    least_s2 = np.where(np.arange(len(is_fit)) == 0, 0.0, np.inf)
-    predecessors: list[Ints] = []
-    values = []
-    for _ in spares:
-        over_s2 = np.where(network.linked, least_s2[:, None], np.inf)
-        predecessors.append(over_s2.argmin(axis=0))
-        least_s2 = np.where(is_fit, over_s2.min(axis=0) + efforts_s2, np.inf)
-        is_shortest = network.relays == len(predecessors)
-        values.append(is_shortest * chances * np.exp(-np.sqrt(least_s2) / DISCOUNT_S))
-
-    if np.max(values) <= 0.0:
+    if not chances.any():
         return np.empty(0, dtype=np.int64)
-    last, end = np.unravel_index(np.argmax(values), np.shape(values))
-    stops = [int(end)]
-    for before in predecessors[last:0:-1]:
-        stops.append(int(before[stops[-1]]))
+    efforts_s2 = np.where(scene.model.mouths.contain(network.stops.positions), np.inf, efforts_s2)
+
+    # For each stop, the least effort of a chain with the fewest relays, and the stop before it.
+    least_s2 = np.where(network.relays == 0, 0.0, np.inf)
+    predecessors = np.zeros(len(least_s2), dtype=np.int64)
+    for relays in range(1, min(len(spares), network.relays.max()) + 1):
+        inner = np.flatnonzero(network.relays == relays - 1)
+        outer = np.flatnonzero(network.relays == relays)
+        over_s2 = np.where(network.linked[inner][:, outer], least_s2[inner, None], np.inf)
+        predecessors[outer] = inner[over_s2.argmin(axis=0)]
+        least_s2[outer] = over_s2.min(axis=0) + efforts_s2[outer]
+
+    values = (network.relays > 0) * chances * np.exp(-np.sqrt(least_s2) / DISCOUNT_S)
+    stops = []
+    stop = int(values.argmax())  # the base station if no chain has a value
+    while stop:
+        stops.append(stop)
+        stop = int(predecessors[stop])
     return np.array(stops, dtype=np.int64)

@@ -54,12 +54,14 @@ def test_the_next_metres_are_predicted_better_than_by_the_model():
 
 def test_the_nearest_links_are_those_of_brute_force():
     starts, ends, points, others = (np.random.default_rng(n).uniform(0, 30, (n, 2)) for n in (9, 10, 20, 30))
-    starts_m = cdist(starts, points)
-    ends_m = cdist(ends[:9], others)
-    all_m = np.hypot(starts_m[:, :, None], ends_m[:, None])
-    rows, away_m = find_nearest_links(starts_m, ends_m, 12.0)
+    all_m = np.hypot(cdist(starts, points)[:, :, None], cdist(ends[:9], others)[:, None])
+    rows = find_nearest_links(np.stack([starts, ends[:9]], axis=1), points, others, 12.0)
     assert (rows == np.where(all_m.min(axis=0) < 12.0, all_m.argmin(axis=0), -1)).all()
-    assert away_m == pytest.approx(all_m.min(axis=0).clip(max=12.0))
+
+
+def test_the_model_doubts_a_link_by_the_number_of_its_walls():
+    doubts_db = LinkBelief(LINKS, CORNER, Margins()).between(np.array([(35.0, 1.5)]), np.array([BASE, (38.0, 5.0)]))[1]
+    assert doubts_db[0] == pytest.approx([RADIO.known.doubt_db(0), RADIO.known.doubt_db(1)])
 
 
 def test_no_route_leads_over_a_person():
