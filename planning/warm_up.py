@@ -156,7 +156,7 @@ def weigh_moves() -> None:
     measure_crowding(tracks, tracks, ones[0], 1.0, rooms.triangles)
     measure_hold_ups(POINTS[0], tracks[:, 1:].copy(), tracks, ones[0], 1.0, rooms.triangles)
     drive_apart(tracks, links.tables)
-    follow_chain(POINTS, visible, visible, ones[0], 1.0)
+    follow_chain(POINTS, visible, visible, ones[0], 1.0, visible[0])
 
 
 def value_ways() -> None:

@@ -27,6 +27,7 @@ from agents.policies.reachable_ways import ReachableWays
 from agents.robot.perception.body import SteeredBody
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.certain_sight import pulled_inside
+from planning.links.link_memory import LinkMemory
 from planning.links.link_model import LinkModel
 from planning.method_cache import cache_method
 from planning.paths.geodesic import GeodesicMap
@@ -189,7 +190,14 @@ class Roadmap:
         """(N, n): which placements see which of the :attr:`destinations`."""
         return self.links.in_sight.between(self.graph.positions, self.destinations.places)
 
+    @cached_property
+    def link_memory(self) -> LinkMemory:
+        """The direct links from other positions to the placements, and those by radio among the placements."""
+        return LinkMemory(self.graph.positions)
+
     def _link_placements(self, links: LinkModel) -> Bools:
+        if links.radio is not None:
+            return self.link_memory.among(links)
         return links.restrict(self.graph.visible, self.graph.positions, self.graph.positions)
 
     @cached_property

@@ -278,8 +278,11 @@ def segments_are_visible(p: Floats, q: Floats, triangles: Triangulation) -> Bool
     Points in walls see nothing.
     """
     visible = np.empty(len(q) if len(p) == 1 else len(p), np.bool_)
+    t = -1
     for i in range(len(visible)):
         j = i if len(p) > 1 else 0
         k = i if len(q) > 1 else 0
-        visible[i] = points_see(p[j, 0], p[j, 1], q[k, 0], q[k, 1], triangles)
+        if j == i:  # a single start is located only once
+            t = find_triangle(p[j, 0], p[j, 1], triangles[0], triangles[2], triangles[3])
+        visible[i] = sees_from(t, p[j, 0], p[j, 1], q[k, 0], q[k, 1], triangles)
     return visible

@@ -57,7 +57,7 @@ def sort_walls(walls: Floats, covered_m2: float | None = None) -> Floats:
 
 
 @callee
-def _clip(start: float, step: float, size: float, first: float, last: float) -> tuple[float, float]:
+def clip_range(start: float, step: float, size: float, first: float, last: float) -> tuple[float, float]:
     """The part of [first, last] in which ``start + t * step`` lies between 0 and ``size``."""
     if step == 0.0:
         return (first, last) if 0.0 <= start <= size else (1.0, 0.0)
@@ -93,8 +93,8 @@ def count_walls(px: float, py: float, qx: float, qy: float, grid: Floats, enough
     y = (py - grid[1]) / side
     dx = vx / side
     dy = vy / side
-    first, last = _clip(x, dx, columns, 0.0, 1.0)
-    first, last = _clip(y, dy, rows, first, last)
+    first, last = clip_range(x, dx, float(columns), 0.0, 1.0)
+    first, last = clip_range(y, dy, float(rows), first, last)
     column = min(max(int(x + first * dx), 0), columns - 1)
     row = min(max(int(y + first * dy), 0), rows - 1)
 

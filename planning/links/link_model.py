@@ -14,7 +14,7 @@ from typing import Final, TypeAlias, overload
 import numpy as np
 from numpy.typing import ArrayLike
 
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Floats, Int16s
 from planning.environment import Environment
 from planning.environment.connectivity import component_labels
 from planning.environment.places_in_view import visible_places
@@ -212,24 +212,39 @@ class LinkModel:
             return seen
         return bool(self.carries(p, q)) if isinstance(seen, bool) else seen & self.carries(p, q)
 
-    def matrix(self, points: ArrayLike) -> Bools:
-        """Return the direct links among ``points`` (n, 2): (n, n) bool, symmetric, True on the diagonal."""
+    def matrix(self, points: ArrayLike, counted: Int16s | None = None) -> Bools:
+        """Return the direct links among ``points`` (n, 2): (n, n) bool, symmetric, True on the diagonal.
+
+        ``counted`` is as in :meth:`between`.
+        """
         positions = _read(points)
         if self.radio is None:
             seen = self._with_flights(self.sight.visibility_matrix(positions), positions, positions)
         else:
-            seen = heard_places(positions, positions, *self._radio_tables, True)
+            seen = self._hear(positions, positions, counted)
         linked = self._carrying(seen, positions, positions)
         np.fill_diagonal(linked, True)
         return linked
 
-    def between(self, points: ArrayLike, others: ArrayLike) -> Bools:
-        """Return the direct links between ``points`` (m, 2) and ``others`` (n, 2): (m, n) bool."""
+    def between(self, points: ArrayLike, others: ArrayLike, counted: Int16s | None = None) -> Bools:
+        """Return the direct links between ``points`` (m, 2) and ``others`` (n, 2): (m, n) bool.
+
+        ``counted`` (m, n), at first zeros, keeps the walls that were counted on links by radio. Pass it again to ask
+        another model on the same map about the same positions, which is then several times as fast.
+        """
         rows = _read(points)
         columns = _read(others)
         if self.radio is None:
             return self.restrict(visible_places(rows, columns, self.sight.triangles), rows, columns)
-        return self._carrying(heard_places(rows, columns, *self._radio_tables, False), rows, columns)
+        return self._carrying(self._hear(rows, columns, counted), rows, columns)
+
+    def _hear(self, points: Floats, others: Floats, counted: Int16s | None) -> Bools:
+        if counted is None:
+            counted = np.zeros((len(points), len(others)), np.int16)
+        elif counted.shape != (len(points), len(others)):
+            raise ValueError(f"walls of {counted.shape} links for {len(points)} by {len(others)} positions")
+        heard: Bools = heard_places(points, others, counted, *self._radio_tables, points is others)
+        return heard
 
     def restrict(self, seen: Bools, points: Floats, others: Floats) -> Bools:
         """The direct links (m, n) between ``points`` (m, 2) and ``others`` (n, 2), given which see each other."""

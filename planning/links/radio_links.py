@@ -12,9 +12,9 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Floats, Int16s
 from planning.environment.sight_across import count_walls_on, trace_line
-from planning.environment.wall_grid import count_walls
+from planning.environment.wall_grid import clip_range, count_walls
 from planning.kernel import borrowing, callee, kernel
 from planning.plane import APART_M, PITCH_M
 from planning.radio.coverage import LEAST_SHARE, LIVE_SHARE, PLANNED_SHARE
@@ -119,7 +119,9 @@ def _add_up_places_db(px: float, py: float, qx: float, qy: float, length_m: floa
     total_db = 0.0
     dx, dy = (qx - px) / (steps * PLACE_M), (qy - py) / (steps * PLACE_M)
     x, y = px / PLACE_M - table[_X] + 0.5 * dx, py / PLACE_M - table[_Y] + 0.5 * dy
-    for step in range(steps):
+    first, last = clip_range(x, dx, float(columns), 0.0, float(steps))
+    first, last = clip_range(y, dy, float(rows), first, last)
+    for step in range(int(min(first, steps)), min(int(max(last, 0.0)) + 2, steps)):  # the steps in or beside the grid
         column, row = x + step * dx, y + step * dy
         if 0.0 <= column < columns and 0.0 <= row < rows:
             total_db += table[_HEAD + int(row) * columns + int(column)]
@@ -136,8 +138,30 @@ def _spare_in_sight_db(length_m: float, table: Floats) -> float:
 
 @borrowing
 @callee
+def _spare_without_walls_db(px: float, py: float, qx: float, qy: float, table: Floats) -> float:
+    """The margin that distance and places leave, dB. A negative result is not exact."""
+    length_m = math.sqrt((qx - px) ** 2 + (qy - py) ** 2)
+    left_db = _spare_in_sight_db(length_m, table)
+    return left_db if left_db < 0.0 else left_db - _add_up_places_db(px, py, qx, qy, length_m, table)
+
+
+@borrowing
+@callee
+def _count_too_many(left_db: float, table: Floats) -> int:
+    """The least number of walls that lose more than a margin."""
+    return 1 + int(max(left_db, 0.0) / max(table[_WALL], 1e-3))
+
+
+@borrowing
+@callee
 def _doubt_db(walls: float, table: Floats) -> float:
     return math.sqrt(max(table[_A] + table[_B] * walls + table[_C] * walls * walls, 0.0))
+
+
+@borrowing
+@callee
+def _subtract_walls_db(left_db: float, count: int, table: Floats) -> float:
+    return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * _doubt_db(float(count), table))
 
 
 @borrowing
@@ -148,14 +172,10 @@ def spare_db(px: float, py: float, qx: float, qy: float, walls: Floats, table: F
     Positions are metres in the map frame. ``walls`` is the :attr:`~planning.environment.Environment.wall_grid` of the
     map, and ``table`` comes from :meth:`RadioLinks.table`.
     """
-    length_m = math.sqrt((qx - px) ** 2 + (qy - py) ** 2)
-    left_db = _spare_in_sight_db(length_m, table)
-    if left_db >= 0.0:
-        left_db -= _add_up_places_db(px, py, qx, qy, length_m, table)
+    left_db = _spare_without_walls_db(px, py, qx, qy, table)
     if left_db < 0.0:
-        return float(left_db)
-    count = count_walls(px, py, qx, qy, walls, 1 + int(left_db / max(table[_WALL], 1e-3)))
-    return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * _doubt_db(float(count), table))
+        return left_db
+    return _subtract_walls_db(left_db, count_walls(px, py, qx, qy, walls, _count_too_many(left_db, table)), table)
 
 
 @callee
@@ -168,19 +188,9 @@ def spare_across_db(px: float, py: float, qx: float, qy: float, walls: Floats, t
         return float(left_db)
     for ax, ay, bx, by in (near, far):
         left_db -= _add_up_places_db(ax, ay, bx, by, math.sqrt((bx - ax) ** 2 + (by - ay) ** 2), table)
-    count = count_walls_on(line, walls, 1 + int(max(left_db, 0.0) / max(table[_WALL], 1e-3)))
+    count = count_walls_on(line, walls, _count_too_many(left_db, table))
     variance = table[_A] + table[_B] * count + table[_C] * count * count + (floors * table[_FLOOR_DOUBT]) ** 2
     return float(left_db - count * table[_WALL] - table[_DEVIATIONS] * math.sqrt(max(variance, 0.0)))
-
-
-@borrowing
-@callee
-def _spare_anywhere_db(
-    px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats, layers: Floats
-) -> float:
-    if len(layers) and abs(qx - px) > APART_M:
-        return spare_across_db(px, py, qx, qy, walls, table, layers)
-    return spare_db(px, py, qx, qy, walls, table)
 
 
 @kernel
@@ -188,22 +198,49 @@ def pairs_spare_db(p: Floats, q: Floats, walls: Floats, table: Floats, layers: F
     """:func:`spare_db` for ``p[i]`` and ``q[i]``, each (n, 2): (n,) float."""
     found = np.empty(len(p))
     for i in range(len(p)):
-        found[i] = _spare_anywhere_db(p[i, 0], p[i, 1], q[i, 0], q[i, 1], walls, table, layers)
+        if len(layers) and abs(q[i, 0] - p[i, 0]) > APART_M:
+            found[i] = spare_across_db(p[i, 0], p[i, 1], q[i, 0], q[i, 1], walls, table, layers)
+        else:
+            found[i] = spare_db(p[i, 0], p[i, 1], q[i, 0], q[i, 1], walls, table)
     return found
 
 
+@borrowing
+@callee
+def _is_heard(
+    px: float, py: float, qx: float, qy: float, walls: Floats, table: Floats, counted: int
+) -> tuple[bool, int]:
+    """Whether :func:`spare_db` is not negative, and the new value of ``counted``, as in :func:`heard_places`."""
+    left_db = _spare_without_walls_db(px, py, qx, qy, table)
+    too_many = _count_too_many(left_db, table)
+    if left_db < 0.0 or -counted >= too_many:
+        return False, counted
+
+    count = counted - 1 if counted > 0 else count_walls(px, py, qx, qy, walls, too_many)
+    is_exact = counted > 0 or count < too_many
+    return _subtract_walls_db(left_db, count, table) >= 0.0, count + 1 if is_exact else -count
+
+
 @kernel
-def heard_places(points: Floats, others: Floats, walls: Floats, table: Floats, layers: Floats, are_same: bool) -> Bools:
-    """Return which ``points`` (m, 2) have the required margin to which ``others`` (n, 2): (m, n) bool."""
+def heard_places(
+    points: Floats, others: Floats, counted: Int16s, walls: Floats, table: Floats, layers: Floats, are_same: bool
+) -> Bools:
+    """Return which ``points`` (m, 2) have the required margin to which ``others`` (n, 2): (m, n) bool.
+
+    ``counted`` (m, n) has what is known of the number of walls on each link, and is updated. A positive value is that
+    number plus one. Any other value -k says that there are at least k walls.
+    """
     heard = np.empty((len(points), len(others)), np.bool_)
     for i in range(len(points)):
+        px, py = points[i, 0], points[i, 1]
         for j in range(len(others)):
+            qx, qy = others[j, 0], others[j, 1]
             if are_same and j < i:
                 heard[i, j] = heard[j, i]
+            elif len(layers) and abs(qx - px) > APART_M:
+                heard[i, j] = spare_across_db(px, py, qx, qy, walls, table, layers) >= 0.0
             else:
-                px, py = points[i, 0], points[i, 1]
-                qx, qy = others[j, 0], others[j, 1]
-                heard[i, j] = _spare_anywhere_db(px, py, qx, qy, walls, table, layers) >= 0.0
+                heard[i, j], counted[i, j] = _is_heard(px, py, qx, qy, walls, table, counted[i, j])
     return heard
 
 

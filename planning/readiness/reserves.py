@@ -55,7 +55,9 @@ def call_up(missing: Ints, drives_s: Float32s) -> Ints:
 
 
 @kernel
-def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, astray: float) -> Floats:
+def follow_chain(
+    places: Floats, visible: Bools, covered: Bools, rest: Floats, astray: float, is_wanted: Bools
+) -> Floats:
     """Return the length (n,), metres, of the best path from each place to a place with a finite ``rest``.
 
     A path consists of legs, which are lines of sight between two places. A leg is in the chain's sight if one member of
@@ -67,8 +69,9 @@ def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, a
         covered: (k, n) bool: the places that each member of the chain is linked with; k is at most 63.
         rest: (n,) float, metres: the terminal cost of each place; inf where no path ends.
         astray: the factor on the length of a leg that is out of the chain's sight.
+        is_wanted: (n,) bool: the places whose lengths have to be exact. Others may come out too great.
 
-    Complexity: O(n²), by Dijkstra's method.
+    Complexity: O(n) for each place that is no farther than the wanted ones, by Dijkstra's method.
     """
     n = len(places)
     seen_by = np.zeros(n, np.int64)
@@ -78,7 +81,11 @@ def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, a
         for p in range(n):
             seen_by[p] |= np.int64(covered[member, p]) << member
 
-    for _ in range(n):
+    left = 0
+    for p in range(n):
+        left += is_wanted[p]
+
+    while left > 0:
         p = 0
         least = np.inf
         for q in range(n):
@@ -87,6 +94,7 @@ def follow_chain(places: Floats, visible: Bools, covered: Bools, rest: Floats, a
         if least == np.inf:
             break
         waiting[p] = np.inf
+        left -= is_wanted[p]
 
         for q in range(n):
             if visible[p, q] and lengths[q] > least:

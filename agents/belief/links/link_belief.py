@@ -85,15 +85,19 @@ class LinkBelief:
     def between(self, points: Floats, others: Floats, model_db: Floats | None = None) -> Believed:
         """Return the belief about the links between members at some points (m, 2) and at others (n, 2).
 
-        ``model_db`` (m, n) are the model's margins of these links, for a caller that keeps them in a table.
+        ``model_db`` (m, n) are the model's margins of these links, for a caller that has them already.
         """
-        starts = np.array(points, dtype=np.float64, order="C")
-        ends = np.array(others, dtype=np.float64, order="C")
-        margins_db = self.predict_db(starts[:, None], ends) if model_db is None else model_db.copy()
-        doubts_db = self.links.doubts_db(starts, ends, margins_db)
+        margins_db = self.predict_db(points[:, None], others) if model_db is None else model_db.copy()
+        believed = Believed(margins_db, self.links.doubts_db(points, others, margins_db))
+        self.correct(believed, points, others)
+        return believed
+
+    def correct(self, model: Believed, points: Floats, others: Floats) -> None:
+        """Correct the model's margins and doubts (m, n) between some points (m, 2) and others (n, 2), in place."""
         if self.measured.readings:
-            correct_by_readings(margins_db, doubts_db, starts, ends, *self._surprises)
-        return Believed(margins_db, doubts_db)
+            starts = np.array(points, dtype=np.float64, order="C")
+            ends = np.array(others, dtype=np.float64, order="C")
+            correct_by_readings(*model, starts, ends, *self._surprises)
 
     def drop_failed(self, linked: Bools, stops: Floats) -> Bools:
         """Return the links (n, n) among stops (n, 2), without those that hold in the model but were measured to fail.

@@ -24,6 +24,7 @@ from agents.belief.team.latest_reports import LatestReports
 from agents.belief.team.standing_orders import StandingOrders
 from agents.belief.team.surroundings import OwnBody
 from agents.belief.tracking.target import Target
+from agents.belief.tracking.track import ParticleTrack
 from agents.core.advice_text import PACES, REACTS_S
 from agents.core.briefing import Person, Team
 from agents.core.periodic import Rhythm
@@ -39,6 +40,7 @@ from agents.leader.advice.waiting import STANDING_SHARE
 from agents.policies.assignment import rebuild
 from agents.policies.robot_modes import Mode
 from planning.links.link_model import LinkModel
+from planning.method_cache import cache_method
 from planning.paths.polyline import length, tail
 from planning.space import Space
 from planning.steering.rollouts import MOMENT_S
@@ -173,6 +175,8 @@ class Advisor:
         self._course: Point | None = None
         """The unit vector along which the person last walked. They still want to go there after an advice has stopped
         them."""
+        self._going_on = cache_method(self._send_on, 1)
+        """Returns the same object for the same track, so that the forecaster's cache serves it."""
         self._warned_s = self.at_limit_s = -math.inf
         """``_warned_s`` is when this peer last saw a robot on the stairs ahead. ``at_limit_s`` is when this peer last
         told the person that the chain can reach no farther."""
@@ -368,8 +372,7 @@ class Advisor:
 
         # A person whom the advice has slowed down would go on in their last direction, at full speed.
         if track is not None and self._course is not None and recent_pace < 1.0 and pace < FULL_PACE:
-            velocities = np.tile(speed_m_s * np.array(self._course), (len(track.places), 1))
-            person = replace(person, track=replace(track, velocities=velocities))
+            person = replace(person, track=self._going_on(track, self._course))
         if self._is_leaving():
             person = replace(person, leaves_at=self._person.start)
         ignores_advice = pace >= FULL_PACE and recent_pace <= PACES["slow"] and now_s > given.since_s + SETTLED_S
@@ -389,6 +392,10 @@ class Advisor:
             links=self._inform(self._links),
             margins=self._margins(),
         )
+
+    def _send_on(self, track: ParticleTrack, course: Point) -> ParticleTrack:
+        """A track whose particles all walk along a unit vector at full speed."""
+        return replace(track, velocities=np.tile(self._person.speed_m_s * np.array(course), (len(track.places), 1)))
 
     def _say(self, advice: Advice, now_s: float) -> Iterable[Effect]:
         """Publish an advice in this peer's name, unless this peer has stopped leading meanwhile."""

@@ -41,6 +41,7 @@ import numpy as np
 import scipy
 from scipy.spatial.distance import cdist
 
+from agents.belief.links.link_belief import Believed
 from agents.belief.links.link_margins import AMPLE_DB, GOOD_DB
 from agents.belief.tracking.demand import Demand, find_demand
 from agents.belief.tracking.target import Target
@@ -295,14 +296,24 @@ class Covering:
         person = request.targets[0]
         demand = memory.demands[person.name]
         away_m = np.hypot(*roadmap.graph.free.space.offsets(demand.middle, stops.positions).T)
-        corners_m = cdist(stops.positions, roadmap.world.likely.reflex_vertices).min(axis=1, initial=math.inf)
 
         costs = (WEAK_DISTANCE_COST_PER_M if was_weak else DISTANCE_COST_PER_M) * away_m
-        costs += CORNER_COST * (corners_m < self._team.envelope.clear_radius_m + CORNER_M)
-        costs += DOOR_COST * find_in_the_way(roadmap, stops.positions)
+        costs[stops.of_team] += self._price_blocking(stops.positions[stops.of_team])
+        costs[stops.of_floor] += self._blocking_costs
         if request.links.radio is not None:
             costs[stops.of_floor] += self._price_nearness(person, demand, stops.positions[stops.of_floor])
         return np.asarray(costs)
+
+    def _price_blocking(self, stops: Floats) -> Floats:
+        """The cost (m,) of standing at each of some stops (m, 2), for being at a corner or in the way."""
+        corners_m = cdist(stops, self._roadmap.world.likely.reflex_vertices).min(axis=1, initial=math.inf)
+        is_at_corner = corners_m < self._team.envelope.clear_radius_m + CORNER_M
+        return np.asarray(CORNER_COST * is_at_corner + DOOR_COST * find_in_the_way(self._roadmap, stops))
+
+    @cached_property
+    def _blocking_costs(self) -> Floats:
+        """:meth:`_price_blocking` for the stops that are spread over the floor."""
+        return self._price_blocking(self._roadmap.graph.positions[self._placements])
 
     def _price_nearness(self, person: Target, demand: Demand, stops: Floats) -> Floats:
         """The cost (m,) of a new post at each of some stops (m, 2), for being beside a person."""
@@ -324,14 +335,22 @@ class Covering:
         """Which stops (s, s) are linked. Current links may be a little weaker, so that robots do not waver."""
         positions = stops.positions
         team = stops.of_team
-        model_db = np.empty((len(positions), len(positions)))
-        model_db[stops.of_floor, stops.of_floor] = self._tables_of(request).model_db
-        model_db[team] = request.belief.predict_db(positions[team, None], positions)
-        model_db[:, team] = model_db[team].T
+        belief = request.belief
+        team_db = belief.predict_db(positions[team, None], positions)
+        of_team = Believed(team_db, belief.links.doubts_db(positions[team], positions, team_db))
 
-        believed = request.belief.between(positions, positions, model_db)
-        linked = believed.holds & (believed.sure_db >= needed_db)
-        linked[team, team] |= believed.sure_db[team, team] >= needed_db - HYSTERESIS_DB
+        believed = Believed(*np.empty((2, len(positions), len(positions))))
+        for table_db, among_floor_db, from_team_db in zip(
+            believed, self._tables_of(request).model, of_team, strict=True
+        ):
+            table_db[stops.of_floor, stops.of_floor] = among_floor_db
+            table_db[team] = from_team_db
+            table_db[:, team] = table_db[team].T
+        belief.correct(believed, positions, positions)
+
+        sure_db = believed.sure_db
+        linked = sure_db >= max(needed_db, GOOD_DB)
+        linked[team, team] |= sure_db[team, team] >= needed_db - HYSTERESIS_DB
 
         to_routers_db = np.full(len(positions), needed_db)
         to_routers_db[team] -= HYSTERESIS_DB
@@ -342,7 +361,9 @@ class Covering:
         """The tables for the request's link model. They are built again when that model changes."""
         if self._tables is None or self._tables.links != request.links:
             stops = self._roadmap.graph.positions[self._placements]
-            self._tables = CoverTables(stops, self._roadmap.destinations.places, request.belief)
+            self._tables = CoverTables(
+                stops, self._roadmap.destinations.places, self._team.base_position, request.belief
+            )
         return self._tables
 
 

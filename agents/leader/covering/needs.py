@@ -71,14 +71,14 @@ def list_needs(
     spots = demand.spots.places
 
     # Keep the spots with the greatest demand that the base station and its routers do not meet.
-    of_team = cover(stops[: len(stops) - len(tables.stops)], spots)
     groups = request.belief.router_groups
     reaches = reach_routers(request, stops, GOOD_DB)
     of_groups = [cover(one, spots).max(axis=0) for one in groups]
-    by_base = np.max([of_team[BASE], *compress(of_groups, reaches[:, BASE])], axis=0)
+    by_base = np.max([tables.of_base, *compress(of_groups, reaches[:, BASE])], axis=0)
     kept = np.argsort(demand.weights * (by_base - 1.0))[:MOST_SPOTS]
 
-    ahead = np.vstack([of_team[:, kept], tables.cover_spots(kept)])
+    of_team = cover(stops[: len(stops) - len(tables.stops)], spots[kept])
+    ahead = np.vstack([of_team, tables.cover_spots(kept)])
     here = cover(stops, demand.guesses)
     ranges = _price_ranging(request, stops, demand.guesses)
 

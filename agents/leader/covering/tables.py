@@ -12,11 +12,12 @@ from typing import Final
 import numpy as np
 from scipy.spatial.distance import cdist
 
-from agents.belief.links.link_belief import LinkBelief
+from agents.belief.links.link_belief import Believed, LinkBelief
 from agents.policies.roadmap import Roadmap
 from planning.arrays import Bools, Floats, Ints
 from planning.segments import find_clear
 from planning.world.doorways import find_doors
+from protocol.messages import Point
 
 MOST_STOPS: Final = 500
 """Approximate greatest number of stops on a floor. It sets their spacing."""
@@ -51,24 +52,27 @@ class CoverTables:
     Args:
         stops: (p, 2).
         spots: (n, 2), the spots of the floor.
+        base: the position of the base station.
         belief: provides the link model.
     """
 
-    def __init__(self, stops: Floats, spots: Floats, belief: LinkBelief) -> None:
+    def __init__(self, stops: Floats, spots: Floats, base: Point, belief: LinkBelief) -> None:
         self.links = belief.links
         self.stops = stops
+        self.of_base: Floats = belief.cover(np.array([base]), spots)[0]
+        """(n,): the chance that the base station covers each spot."""
         self._cover = belief.cover
         self._spots = spots
         self._covers = np.empty((len(stops), len(spots)))
         self._is_known = np.zeros(len(spots), np.bool_)
 
     @cached_property
-    def model_db(self) -> Floats:
-        """(p, p): the margins between the stops, by the link model."""
+    def model(self) -> Believed:
+        """(p, p): the margins between the stops and their doubts, by the link model."""
         rows, columns = np.triu_indices(len(self.stops))
         found = np.empty((len(self.stops), len(self.stops)))
         found[rows, columns] = found[columns, rows] = self.links.expected_margins_db(*self.stops[[rows, columns]])
-        return found
+        return Believed(found, self.links.doubts_db(self.stops, self.stops, found))
 
     def cover_spots(self, spots: Ints) -> Floats:
         """The chance (p, m) that each stop covers each of the spots with these m indices."""

@@ -104,7 +104,10 @@ class StopGraph:
 
         direct = np.empty((len(stops), len(stops)), np.bool_)
         direct[self.placements, self.placements] = self.roadmap.link_placements(links.without_routers)
-        direct[self._grid] = links.between(stops[self._grid], stops)
+        direct[self._grid, self._own] = links.between(stops[self._grid], stops[self._own])
+        direct[self._grid, self.placements] = self.roadmap.link_memory.reaching(
+            links.without_routers, stops[self._grid]
+        )
         direct[:, self._grid] = direct[self._grid].T
         direct[self._named] = self.believed.sure_db >= AMPLE_DB
         direct[:, self._named] = direct[self._named].T

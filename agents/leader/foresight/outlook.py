@@ -157,15 +157,19 @@ class Outlook:
         network = self._network
         are_links_drivable = network.links.radio is None and network.links.sight.building is None
         straight = network.direct if are_links_drivable else network.stops.visible
-        along_m = follow_chain(self._places, straight, network.linked[chain], self._last_leg_m, FORESIGHT_COSTS.astray)
+        goals = [costs.argmin(axis=1) for costs, _ in spares]
+        is_goal = np.zeros(len(self._places), np.bool_)
+        is_goal[np.concatenate(goals)] = True
+        covered = network.linked[chain]
+        along_m = follow_chain(self._places, straight, covered, self._last_leg_m, FORESIGHT_COSTS.astray, is_goal)
         along_s = np.minimum((along_m + FORESIGHT_COSTS.set_off_m) / self._speed_m_s, NEVER_S)
 
         prices = []
         called_at = call_up(missing[self._which], drives_s[:, self._which])
-        for (costs, chosen), moments in zip(spares, called_at, strict=True):
+        for (costs, chosen), stops, moments in zip(spares, goals, called_at, strict=True):
             due = np.arange(len(moments)), moments
             need_s = _time_s(efforts_to_see(costs, self.reaches[:, self._which[due]]))
-            to_agent_s = along_s[costs.argmin(axis=1)] + _time_s(costs.min(axis=1))  # from the goal of each move
+            to_agent_s = along_s[stops] + _time_s(costs[range(len(stops)), stops])  # from the goal of each move
             trail_s = to_agent_s[:, None] + self._from_agent_s[due]
             if network.links.sight.building is not None and to_agent_s[chosen] >= NEVER_S:
                 trail_s = need_s  # a link passes through a ceiling, so no robot can drive along the chain

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
-from functools import cache, lru_cache, partial
+from functools import cache, partial
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -29,7 +29,6 @@ from agents.policies.situation import Situation
 from planning.arrays import Bools
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
-from planning.links.link_memory import LinkMemory
 from planning.links.link_model import LinkModel
 from planning.method_cache import cache_method
 from protocol.messages import Point
@@ -74,7 +73,6 @@ class SceneMaker:
             narrows=site.roadmap.narrows,
         )
         self._itinerary_maker = cache_method(self._build_itinerary_maker, KEPT_MODELS)
-        self._link_memory = lru_cache(KEPT_MODELS)(partial(LinkMemory, self.model.graph.positions))
 
     def stage(
         self,
@@ -186,7 +184,7 @@ class SceneMaker:
         """The direct links among the stops; None if links are by sight, since ``stops.visible`` then gives them."""
         if links.radio is None:
             return None
-        linked = self._link_memory(links.without_routers).matrix(stops.positions[: -len(self.model.graph)])
+        linked = self._roadmap.link_memory.matrix(links.without_routers, stops.positions[: -len(self.model.graph)])
         return request.belief.drop_failed(linked, stops.positions)
 
     def _speed_m_s(self, target: Target) -> float:

@@ -73,8 +73,16 @@ def test_every_way_to_ask_gives_the_same_links():
     assert np.array_equal(expected, expected.T)
     assert np.array_equal(links.matrix(points), expected)
     assert np.array_equal(links.between(points[:7], points), expected[:7])
-    assert np.array_equal(LinkMemory(points[3:], links).matrix(points[:3]), expected)
+    assert np.array_equal(LinkMemory(points[3:]).matrix(links, points[:3]), expected)
     assert not expected[np.linalg.norm(points[:, None] - points, axis=2) > 15.0].any()
+
+
+def test_the_walls_that_were_counted_for_one_radio_serve_the_next():
+    points = places(80)
+    memory = LinkMemory(points[10:])
+    for wall_db in (20.0, 3.0, 9.0, 30.0, 0.0):
+        links = links_by(replace(LEARNED, wall_db=wall_db))
+        assert np.array_equal(memory.matrix(links, points[:10]), links.direct(points[:, None], points))
 
 
 def test_the_team_keeps_every_link_that_it_would_plan_and_ranges_over_fewer():
