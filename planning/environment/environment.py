@@ -180,7 +180,7 @@ class Environment:
         sight = widened(self, self.unwalled and widened(self.unwalled, None))
         return sight._with(rooms=self.rooms, plan=self.plan, walkable=self)
 
-    @property
+    @cached_property
     def space(self) -> Space:
         """The geometry of this map's positions: how far apart they are, and on which storey."""
         return Space.of(self.building)
@@ -327,8 +327,8 @@ class Environment:
         return shapely.intersection(shape, self.within(tile_around(shape)))
 
     def __getstate__(self) -> dict[str, object]:
-        """Return the state without the tile cache, and without the prepared polygons, whose copies are unprepared."""
-        return {name: value for name, value in self.__dict__.items() if name not in ("_prepared", "within")}
+        """Return the state without the caches that copies cannot share. A copy of a prepared polygon is unprepared."""
+        return {name: value for name, value in self.__dict__.items() if name not in ("_prepared", "within", "space")}
 
     @cached_property
     def triangles(self) -> Triangulation:

@@ -33,8 +33,11 @@ grid's cells list triangles."""
 _MOST_STEPS: Final = 64
 """Greatest number of expansion steps per triangle. Only corners within a few tolerances of each other need more."""
 
-_MOST_TESTED_SINGLY: Final = 24
+_MOST_TESTED_SINGLY: Final = 96
 """Greatest number of places that are tested one by one, without an expansion."""
+
+_MOST_UNSORTED: Final = 2
+"""Greatest number of points for which it does not pay to sort the places."""
 
 
 @callee
@@ -194,7 +197,7 @@ def may_see(px: float, py: float, places: SortedPlaces, triangles: Triangulation
 @kernel
 def visible_places(points: Floats, places: Floats, triangles: Triangulation) -> Bools:
     """Which places (n, 2) each of some points (m, 2) sees, metres: (m, n) bool. O(m (n + v s)) for v places in view."""
-    are_many = len(places) > _MOST_TESTED_SINGLY
+    are_many = len(places) > _MOST_TESTED_SINGLY and len(points) > _MOST_UNSORTED
     sorted_places = sort_places(places if are_many else places[:0], triangles)
     seen = np.empty((len(points), len(places)), np.bool_)
     near = np.ones(len(places), np.bool_)

@@ -175,7 +175,9 @@ class LinkModel:
         if self.radio is None:
             return np.zeros(margins_db.shape)
         _, table, layers = self._audible._radio_tables
-        found: Floats = find_doubts_db(_read(points), _read(others), margins_db, table, len(layers) > 0)
+        starts = _read(points)
+        ends = _read(others)
+        found: Floats = find_doubts_db(starts, ends, margins_db.reshape(len(starts), len(ends)), table, len(layers) > 0)
         return found
 
     @cached_property
@@ -264,7 +266,7 @@ class LinkModel:
             return seen
         has_layers = self.sight.building is not None
         limits = float(self.max_length_m), self._dead_ends, has_layers
-        linked: Bools = keep_carrying(np.ascontiguousarray(seen), _read(points), _read(others), *limits)
+        linked: Bools = keep_carrying(np.array(seen, order="C"), _read(points), _read(others), *limits)
         return linked
 
     def add_routers(self, direct: Bools, points: Floats, others: Floats) -> Bools:

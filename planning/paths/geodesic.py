@@ -100,8 +100,10 @@ class GeodesicMap:
         building = self.environment.building
         return building is None or (building.layers_of(self.nearest(q)) == building.layers_of(q) and self.joins(p, q))
 
-    def lengths(self, p: ArrayLike, points: ArrayLike) -> Floats:
+    def lengths(self, p: ArrayLike, points: ArrayLike, within_m: float = math.inf) -> Floats:
         """Lengths of the shortest paths from p (2,) to each of ``points`` (n, 2), metres: (n,) float.
+
+        Lengths above ``within_m`` may come out too great, but never below it.
 
         Raises:
             NotInFreeSpace: p or one of the points is no point of the environment.
@@ -111,11 +113,14 @@ class GeodesicMap:
         x, y = self._read_point(p)
         ends = np.array(points, dtype=np.float64, order="C").reshape(-1, 2)
         self.check_free(np.concatenate(([(x, y)], ends)))
-        triangles = self.environment.triangles
-        legs = find_all_legs(ends, *self.paths[:2], triangles)
-        anywhere = np.ones(len(ends), dtype=np.bool_)
-        reached = reach_corners(x, y, triangles, self.paths, math.inf)
-        found: Floats = finish(x, y, ends, anywhere, *legs, reached, triangles)
+        found: Floats = np.hypot(ends[:, 0] - x, ends[:, 1] - y)
+        is_seen = np.asarray(self.environment.line_of_sight((x, y), ends))
+        if not is_seen.all():
+            hidden = ends[~is_seen]
+            triangles = self.environment.triangles
+            legs = find_all_legs(hidden, *self.paths[:2], triangles)
+            reached = reach_corners(x, y, triangles, self.paths, float(within_m))
+            found[~is_seen] = finish(x, y, hidden, is_seen[~is_seen], *legs, reached, triangles)
         return found
 
     def check_free(self, points: Floats) -> None:

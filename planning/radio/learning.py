@@ -185,9 +185,11 @@ def _pass_places(pieces: Floats) -> tuple[Ints, Floats]:
     link = np.repeat(np.arange(len(p)), steps)
     along = (np.arange(len(link)) - (np.cumsum(steps) - steps)[link] + 0.5) / steps[link]
     points = p[link] + along[:, None] * (q - p)[link]
-    cells, which = np.unique(np.floor(points / PLACE_M).astype(np.int64), axis=0, return_inverse=True)
-    passes = np.zeros((len(p), len(cells)))
-    np.add.at(passes, (link, which.ravel()), (lengths_m / (steps * PLACE_M))[link])
+
+    passed = np.floor(points / PLACE_M).astype(np.int64)
+    _, first, which = np.unique((passed[:, 0] << 32) + passed[:, 1], return_index=True, return_inverse=True)
+    cells = passed[first]
+    passes = np.bincount(link * len(cells) + which, (lengths_m / (steps * PLACE_M))[link], len(p) * len(cells))
     return cells, passes.reshape(len(pieces), -1, len(cells)).sum(axis=0)
 
 

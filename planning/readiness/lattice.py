@@ -112,7 +112,7 @@ class Lattice:
         onward_m = self._graph.distances_from(position)
         near = np.flatnonzero(onward_m <= self._reach_m)
         grid = self._grid_near(np.array(position))
-        to_grid_m = graph.geodesics.lengths(position, grid)
+        to_grid_m = graph.geodesics.lengths(position, grid, self._reach_m)
         grid = grid[to_grid_m <= self._reach_m]
         to_grid_m = to_grid_m[to_grid_m <= self._reach_m]
 
@@ -122,9 +122,11 @@ class Lattice:
 
         # A shortest path is straight, or bends at corners, and each corner has a placement beside it.
         corners = table[:, np.flatnonzero(onward_m <= 2.0 * self._reach_m)]
-        bent_m = (corners[:, None] + corners).min(axis=2, initial=np.inf)
-        straight_m = cdist(positions, positions)
-        between_m = np.where(graph.free.visibility_matrix(positions), straight_m, bent_m).astype(np.float32)
+        between_m = cdist(positions, positions).astype(np.float32)
+        starts, ends = np.triu(~graph.free.visibility_matrix(positions)).nonzero()
+        between_m[starts, ends] = between_m[ends, starts] = (corners[starts] + corners[ends]).min(
+            axis=1, initial=np.inf
+        )
         between_m[0] = between_m[:, 0] = np.concatenate([[0.0], onward_m[near], to_grid_m])
         between_m = np.minimum(between_m, between_m[0, :, None] + between_m[0])
         return Neighbourhood(positions, np.concatenate([[-1], near, np.full(len(grid), -1)]), between_m, table)

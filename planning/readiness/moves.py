@@ -13,7 +13,7 @@ import numpy as np
 from planning.arrays import Bools, Floats, Ints
 from planning.environment.line_of_sight import points_see, sees_from
 from planning.environment.triangulation import Triangulation, find_triangle
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
 from planning.paths.corner_paths import CornerPaths
 from planning.paths.geodesic import find_path
@@ -196,31 +196,48 @@ def measure_hold_ups(
 
     Complexity: O(c t p).
     """
-    waits = np.zeros(len(tracks))
-
+    steps = STEPS * tracks.shape[1]
+    walked = np.empty((len(agents), steps, 2))
     for p in range(len(agents)):
-        for c in range(len(tracks)):
-            driven = 0
-            for now in range(STEPS * tracks.shape[1]):
-                t = driven // STEPS
-                share = (driven % STEPS) / STEPS
-                x, y = (tracks[c, t - 1, 0], tracks[c, t - 1, 1]) if t else (start[0], start[1])
-                dx, dy = _fold(tracks[c, t, 0] - x), tracks[c, t, 1] - y
-                x, y = x + share * dx, y + share * dy
+        for step in range(steps):
+            t = step // STEPS
+            share = (step % STEPS) / STEPS
+            walked[p, step, 0] = agents[p, t, 0] + share * _fold(agents[p, t + 1, 0] - agents[p, t, 0])
+            walked[p, step, 1] = agents[p, t, 1] + share * (agents[p, t + 1, 1] - agents[p, t, 1])
 
-                t = now // STEPS
-                share = (now % STEPS) / STEPS
-                u = agents[p, t, 0] + share * _fold(agents[p, t + 1, 0] - agents[p, t, 0]) - x
-                v = agents[p, t, 1] + share * (agents[p, t + 1, 1] - agents[p, t, 1]) - y
-                if (
-                    u * u + v * v < near * near
-                    and u * dx + v * dy > -BEHIND * near * math.sqrt(dx * dx + dy * dy)
-                    and points_see(x, y, x + u, y + v, triangles)
-                ):
-                    waits[c] += chances[p] / STEPS
-                else:
-                    driven += 1
+    waits = np.zeros(len(tracks))
+    driven = np.empty((steps, 4))
+    for c in range(len(tracks)):
+        for step in range(steps):
+            t = step // STEPS
+            share = (step % STEPS) / STEPS
+            x, y = (tracks[c, t - 1, 0], tracks[c, t - 1, 1]) if t else (start[0], start[1])
+            dx, dy = _fold(tracks[c, t, 0] - x), tracks[c, t, 1] - y
+            driven[step, 0], driven[step, 1] = x + share * dx, y + share * dy
+            driven[step, 2], driven[step, 3] = dx, dy
+
+        for p in range(len(agents)):
+            waits[c] += _count_waits(driven, walked[p], near, triangles) * chances[p] / STEPS
     return waits
+
+
+@borrowing
+@callee
+def _count_waits(driven: Floats, walked: Floats, near: float, triangles: Triangulation) -> int:
+    """The number of steps for which a robot waits for the agent.
+
+    ``driven`` (s, 4) has the robot's position and direction at each step if it never waited, and ``walked`` (s, 2) the
+    agent's position.
+    """
+    done = 0
+    for now in range(len(walked)):
+        x, y = driven[done, 0], driven[done, 1]
+        dx, dy = driven[done, 2], driven[done, 3]
+        u, v = walked[now, 0] - x, walked[now, 1] - y
+        is_ahead = u * u + v * v < near * near and u * dx + v * dy > -BEHIND * near * math.sqrt(dx * dx + dy * dy)
+        if not (is_ahead and points_see(x, y, x + u, y + v, triangles)):
+            done += 1
+    return len(walked) - done
 
 
 @callee

@@ -177,10 +177,8 @@ class BreaksAhead:
         paths, chances = self.forecast_paths(request.person, STEP_M * np.arange(steps.max() + 1))
 
         # Where the members are at each moment: (t, k, 2).
-        tracks = np.array(
-            [walk(member.path, member.speed_m_s * (head_start_s + MOMENTS_S)) for member in request.members]
-        )
-        tracks = tracks.swapaxes(0, 1)
+        driven_s = head_start_s + MOMENTS_S
+        tracks = np.array([walk(member.path, member.speed_m_s * driven_s) for member in request.members]).swapaxes(0, 1)
         tracks = pulled_inside(links.sight, tracks).reshape(tracks.shape)
 
         hidden = np.empty(steps.shape)
@@ -265,9 +263,8 @@ class BreaksAhead:
         if person.track is None or person.has_route:
             return walk(np.array(person.announced_path), along_m)[None], np.ones(1)
         speed_m_s = self._person.speed_m_s
-        forecast = self._roadmap.forecaster(speed_m_s).of_track(
-            person.track, along_m / speed_m_s, goal=person.leaves_at
-        )
+        forecaster = self._roadmap.forecaster(speed_m_s)
+        forecast = forecaster.of_track(person.track, along_m / speed_m_s, goal=person.leaves_at)
         return forecast.places, forecast.chances
 
 

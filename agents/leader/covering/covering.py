@@ -338,11 +338,10 @@ class Covering:
         belief = request.belief
         team_db = belief.predict_db(positions[team, None], positions)
         of_team = Believed(team_db, belief.links.doubts_db(positions[team], positions, team_db))
+        of_floor = self._tables_of(request).model
 
         believed = Believed(*np.empty((2, len(positions), len(positions))))
-        for table_db, among_floor_db, from_team_db in zip(
-            believed, self._tables_of(request).model, of_team, strict=True
-        ):
+        for table_db, among_floor_db, from_team_db in zip(believed, of_floor, of_team, strict=True):
             table_db[stops.of_floor, stops.of_floor] = among_floor_db
             table_db[team] = from_team_db
             table_db[:, team] = table_db[team].T
@@ -361,9 +360,8 @@ class Covering:
         """The tables for the request's link model. They are built again when that model changes."""
         if self._tables is None or self._tables.links != request.links:
             stops = self._roadmap.graph.positions[self._placements]
-            self._tables = CoverTables(
-                stops, self._roadmap.destinations.places, self._team.base_position, request.belief
-            )
+            spots = self._roadmap.destinations.places
+            self._tables = CoverTables(stops, spots, self._team.base_position, request.belief)
         return self._tables
 
 

@@ -59,6 +59,15 @@ def test_points_by_a_wall_are_pulled_by_no_more_than_they_must_be() -> None:
     assert np.hypot(*(pulled - points).T) == pytest.approx(expected, abs=1e-9)
 
 
+def test_points_farther_than_a_limit_are_not_pulled() -> None:
+    certain = certain_sight(OFFICE, 0.2, BASE)
+    points = points_in(OFFICE, 500, np.random.default_rng(2))
+    is_near = shapely.distance(certain.polygon, shapely.points(points)) < 0.1
+    assert not is_near.all()
+    expected = np.where(is_near[:, None], pulled_inside(certain, points), points)
+    assert np.array_equal(pulled_inside(certain, points, 0.1), expected)
+
+
 def test_whatever_is_seen_from_near_a_place_is_in_its_region() -> None:
     chance = np.random.default_rng(3)
     error_m = 0.15

@@ -73,6 +73,6 @@ def test_ways_along_a_chain_are_the_shortest_paths_with_dearer_legs_out_of_its_s
         watched = (visible[chain, p] & visible[chain, q]).any()
         legs.add_edge(p, q, weight=np.linalg.norm(places[p] - places[q]) * (1.0 if watched else 3.0))
     lengths = networkx.single_source_dijkstra_path_length(legs, "end")
-    assert follow_chain(places, visible, visible[chain], rest, 3.0, np.ones(len(places), bool)) == pytest.approx(
-        [lengths[p] for p in range(len(places))]
-    )
+    for is_wanted in (np.ones(len(places), bool), np.arange(len(places)) % 4 == 2):
+        found = follow_chain(places, visible, visible[chain], rest, 3.0, is_wanted)
+        assert found[is_wanted] == pytest.approx([lengths[p] for p in np.flatnonzero(is_wanted)])

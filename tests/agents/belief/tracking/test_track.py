@@ -144,6 +144,17 @@ def test_walks_are_possible_and_most_go_on(east_m_s):
     assert forecast.chances[gone_m > 0.0].sum() > 4.0 * forecast.chances[gone_m < 0.0].sum() > 0.0
 
 
+def test_a_forecast_does_not_depend_on_earlier_ones_of_the_same_track():
+    course = ParticleTrack(0.0, np.full((9, 2), (20.0, 1.5)), np.full((9, 2), (1.0, 0.0)))
+    goals = spread(GeodesicMap(CORNER))
+    used = Forecaster(goals, 1.0)
+    used.of_track(course, np.arange(3.0))
+    for options in ({}, {"seen": False}, {"held_course": (-1.0, 0.0)}):
+        again, fresh = (each.of_track(course, np.arange(40.0), **options) for each in (used, Forecaster(goals, 1.0)))
+        assert np.array_equal(again.places, fresh.places)
+        assert np.array_equal(again.chances, fresh.chances)
+
+
 def test_an_announced_way_is_walked_first_and_then_any():
     forecaster = Forecaster(spread(GeodesicMap(CORNER)), 2.0)
     forecast = forecaster.of_path(np.array([(10.0, 1.0), (20.0, 1.0)]), np.array([2.0, 5.0, 10.0]))
