@@ -172,7 +172,7 @@ def read_compiled(parts: Sequence[str], kind: str) -> dict[str, bytes]:
 def load(parts: Sequence[str]) -> None:
     """Load the kernels of some parts into this process, so that forked processes inherit them.
 
-    Loading takes 25 ms for each kernel. If each process of a team loaded the kernels at its start, the team would be
+    Loading takes 10 ms for each kernel. If each process of a team loaded the kernels at its start, the team would be
     busy for seconds, and a restarted peer would be silent meanwhile.
     """
     for _, step in _steps(parts):

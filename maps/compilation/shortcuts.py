@@ -5,10 +5,14 @@ A kernel computes the same with and without them, so all processes share one cac
 
 from __future__ import annotations
 
+import operator
 from typing import Any, Final
 
 from llvmlite.binding import Linkage
 from numba.core.codegen import CPUCodeLibrary
+from numba.core.postproc import PostProcessor, VariableLifetime
+from numba.core.transforms import canonicalize_cfg
+from numba.core.types.functions import BaseFunction
 from numba.core.typing.templates import builtin_registry
 from numba.np import arrayobj
 
@@ -23,6 +27,8 @@ def take_shortcuts() -> None:
     _shorten_errors()
     _optimise_once()
     _optimise_callees_once()
+    _type_operators_once()
+    _find_lifetimes_once()
     treat_numpy_as_callees()
 
 
@@ -77,3 +83,40 @@ def _optimise_callees_once() -> None:
 
 def _stays_a_call(function: Any) -> bool:
     return str(function).count("\n") > INLINED_LINES and b"alwaysinline" not in b" ".join(function.attributes)
+
+
+def _type_operators_once() -> None:
+    """Have numba remember the signature of an operator for some types, instead of trying dozens at each use.
+
+    An operator that numba compiles from Python is typed anew, because its code depends on the caller's options.
+    """
+    find_signature = BaseFunction.get_call_type
+    known: dict[tuple[Any, ...], Any] = {}
+
+    def recall_signature(function: Any, context: Any, args: Any, kws: Any) -> Any:
+        if kws or getattr(function.typing_key, "__module__", None) != operator.add.__module__:
+            return find_signature(function, context, args, kws)
+
+        key = function.typing_key, *args
+        signature = known.get(key)
+        if signature is None or function._impl_keys.get(signature.args) is not function.typing_key:
+            signature = known[key] = find_signature(function, context, args, kws)
+        return signature
+
+    BaseFunction.get_call_type = recall_signature  # type: ignore[method-assign, assignment]
+
+
+def _find_lifetimes_once() -> None:
+    """Have numba find the lifetimes of a function's variables when it needs them, and not after each of its passes."""
+    process = PostProcessor.run
+
+    def process_lazily(processor: Any, emit_dels: bool = False, extend_lifetimes: bool = False) -> None:
+        code = processor.func_ir
+        if emit_dels or code.is_generator:
+            process(processor, emit_dels, extend_lifetimes)
+            return
+        code.blocks = canonicalize_cfg(code.blocks)
+        code.variable_lifetime = VariableLifetime(code.blocks)
+        code.generator_info = None
+
+    PostProcessor.run = process_lazily
