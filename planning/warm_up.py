@@ -58,10 +58,11 @@ def find_ways() -> None:
 
 def measure_paths() -> None:
     """Measure and cut a path."""
-    from planning.paths.polyline import distance, distances, head, length, walk
+    from planning.paths.polyline import distance, distances, find_nearest_point, head, length, space_evenly, walk
 
     distance(head(POINTS, length(POINTS[:2])), walk(POINTS, [1.0]))
     distances(POINTS, POINTS)
+    find_nearest_point(space_evenly(POINTS, 1.0), 0.0, 0.0)
 
 
 def pass_walls() -> None:
@@ -202,11 +203,12 @@ def roll_out_motions() -> None:
     standing = BodyState(1.0, 1.0, 0.0, 0.0, 0.0)
     wheels = Dynamics(1.5, 0.6, 3.0, 3.0, 3.0, 12.0, 0.1)
     walls = np.array([[0.0, 0.0, 4.0, 0.0, 0.0]])
-    route = POINTS[:1].copy()
+    route, _ = routes.sample_within(POINTS, 0.0, 0.1, 1.0, 1.0, 2.0)
     links = LinkModel(_rooms()).tables
 
     clearances = window.measure_clearances(walls, 0.0, 0.0, 0.1, 40, 0.5), 0.0, 0.0, 0.1
     window.interpolate(*clearances, 0.0, 0.0)
+    routes.find_least_clearance(clearances, route, 1)
     route = routes.relax_band(window.centre_route(route, clearances, 0.3), clearances, 0.3, 0.1)
     paces_m_s = routes.pace_route(route, clearances, wheels, room := routes.Room(Box.around((), 0.1), Margin(0.2)))
     ways = window.measure_ways(clearances, 0.2, route, 0.0, 0.2, walls), 0.0, 0.0, 0.2
@@ -224,12 +226,15 @@ def roll_out_motions() -> None:
     costs.measure_depths(tracks, walls, 1)
     costs.measure_off_lane(tracks, route, route)
     narrows.find_barring(route, walls, 0.5, 0.2)
-    narrows.measure_strips(route, walls, 1.0)
+    narrows.place_lanes(route, walls, 1.0, 0.3, 1.3)
+    costs.measure_crashes(route, 1, 1.0, 1.0)
+    costs.measure_stops(tracks, 0.0, 0.0, 1.0, 0.0, wheels)
     costs.measure_facing(tracks, ways, 1)
     costs.measure_driving(tracks, 1.0, 1.0)
     costs.measure_swerving(tracks, 1, 0.0)
     costs.find_entries(tracks, 1, np.ones((1, 3)))
     rollouts.measure_rollout(tracks[0], 0.0, 0.0, 1, 1)
+    rollouts.describe_paths(tracks, 0, 1.0, 1.0, 1.0)
     rollouts.shift_intention(POINTS, 0.0, 1.0)
 
 
@@ -274,6 +279,7 @@ def stop_in_time() -> None:
     segments.gaps_to_capsules(0.0, 0.0, 1.0, 0.0, capsules)
     grounds.grant_claim(POINTS, 0.2, capsules, capsules)
     grounds.enclose(grounds.from_here_on(capsules, 0.0, 0.0))
+    grounds.round_held(0.0, 0.0, 0.2, capsules, 1.0)
     grounds.needed_capsules(POINTS, 0.0, 0.0, capsules, 0.2)
 
 

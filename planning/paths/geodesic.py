@@ -93,7 +93,7 @@ class GeodesicMap:
         """Whether a path joins p and q, each (2,), metres. Each is first moved to its nearest free point."""
         if self.environment.building is None:
             return True
-        return self.length(self.nearest(p), self.nearest(q)) < math.inf
+        return self.length(self.nearest_point(p), self.nearest_point(q)) < math.inf
 
     def leads_into(self, p: ArrayLike, q: ArrayLike) -> bool:
         """As :meth:`joins`, but False if q is in a layer of a building that has no free point."""
@@ -131,11 +131,13 @@ class GeodesicMap:
 
     def nearest(self, p: ArrayLike) -> Floats:
         """The point of the environment nearest to p (2,), metres: p itself if it is inside. (2,) float. O(w)."""
-        point = np.array(p, dtype=np.float64).reshape(2)
-        x, y = point.tolist()
-        if not point_is_free(x, y, self.environment.triangles):
-            _put_on_wall(point, self.environment.walls)
-        return point
+        return np.array(self.nearest_point(p))
+
+    def nearest_point(self, p: ArrayLike) -> tuple[float, float]:
+        """:meth:`nearest` as a pair of floats, which the queries take at less cost."""
+        x, y = self._read_point(p)
+        is_free = point_is_free(x, y, self.environment.triangles)
+        return (x, y) if is_free else _find_on_wall(x, y, self.environment.walls)
 
     @property
     def paths(self) -> CornerPaths:
@@ -303,15 +305,19 @@ def finish(
 
 @borrowing
 @kernel
-def _put_on_wall(point: Floats, walls: Floats) -> None:
-    """Move a point (2,) to the nearest one on a wall."""
-    x, y = point[0], point[1]
+def _find_on_wall(x: float, y: float, walls: Floats) -> tuple[float, float]:
+    """The point on a wall that is nearest to (x, y)."""
+    nearest = x, y
     best = np.inf
     for i in range(walls.shape[0]):
         ax, ay = walls[i, 0, 0], walls[i, 0, 1]
         wx, wy = walls[i, 1, 0] - ax, walls[i, 1, 1] - ay
+        if max(abs(x - ax) - abs(wx), abs(y - ay) - abs(wy)) > best:
+            continue
+
         t = min(1.0, max(0.0, ((x - ax) * wx + (y - ay) * wy) / (wx * wx + wy * wy)))
         distance = math.hypot(ax + t * wx - x, ay + t * wy - y)
         if distance < best:
             best = distance
-            point[0], point[1] = ax + t * wx, ay + t * wy
+            nearest = ax + t * wx, ay + t * wy
+    return nearest

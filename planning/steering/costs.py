@@ -12,8 +12,10 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import callee, kernel
+from planning.guard.body import Dynamics
+from planning.kernel import borrowing, callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
+from planning.paths.polyline import find_nearest_point
 from planning.segments import distance_to_capsules
 from planning.steering.rollouts import MOMENTS, STEP_S, STEPS, STEPS_PER_MOMENT
 from planning.steering.routes import Room, measure_room
@@ -130,18 +132,39 @@ def measure_wall_nearness(tracks: Floats, clearances: Grid, wanted: Room, spare_
 
 
 @kernel
+def measure_crashes(crashes: Floats, steps: int, soon: float, late: float) -> Floats:
+    """The cost (c,) of crashes (c, 2): their speed, times ``soon`` within ``steps`` steps, and times ``late`` later."""
+    costs = np.empty(len(crashes))
+    for c in range(len(crashes)):
+        costs[c] = crashes[c, 0] * (soon if crashes[c, 1] < steps else late)
+    return costs
+
+
+@kernel
+def measure_stops(tracks: Floats, x: float, y: float, u: float, v: float, dynamics: Dynamics) -> Floats:
+    """Where a robot stops if it brakes one period after each step: (c, STEPS).
+
+    The result is in metres from (x, y), along the unit vector (u, v).
+    """
+    stops_m = np.empty((len(tracks), STEPS))
+    axis_rad = math.atan2(v, u)
+    for c in range(len(tracks)):
+        for step in range(STEPS):
+            speed_m_s = tracks[c, step, 3]
+            brakes_m = speed_m_s * (dynamics.period_s + 0.5 * abs(speed_m_s) / dynamics.brake_m_s2)
+            along_m = (tracks[c, step, 0] - x) * u + (tracks[c, step, 1] - y) * v
+            stops_m[c, step] = along_m + brakes_m * math.cos(tracks[c, step, 2] - axis_rad)
+    return stops_m
+
+
+@kernel
 def measure_off_lane(tracks: Floats, route: Floats, inwards: Floats) -> Floats:
     """The mean distance (c,) of each rollout from a route (r, 2), in the direction ``inwards`` (r, 2) of each point."""
     off_m = np.zeros(len(tracks))
     for c in range(len(tracks)):
         for k in range(MOMENTS):
             x, y = tracks[c, STEPS_PER_MOMENT * (k + 1), 0], tracks[c, STEPS_PER_MOMENT * (k + 1), 1]
-            nearest = 0
-            least = math.inf
-            for r in range(len(route)):
-                square = (route[r, 0] - x) ** 2 + (route[r, 1] - y) ** 2
-                if square < least:
-                    nearest, least = r, square
+            nearest, _ = find_nearest_point(route, x, y)
             aside_m = (x - route[nearest, 0]) * inwards[nearest, 0] + (y - route[nearest, 1]) * inwards[nearest, 1]
             off_m[c] += max(aside_m, 0.0) / MOMENTS
     return off_m
@@ -166,11 +189,13 @@ def measure_nearness(tracks: Floats, others: Floats, wanted_m: Floats, weights: 
     return lacks
 
 
+@borrowing
 @callee
-def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
-    """For each member, the first member that it is joined to at a moment."""
-    groups = np.arange(len(members))
+def _find_groups(members: Floats, k: int, links: LinkTables, groups: Ints) -> None:
+    """Write into ``groups`` (n,), for each member, the first member that it is joined to at a moment."""
+    groups[0] = 0
     for i in range(1, len(members)):
+        groups[i] = i
         located = locate(members[i, k, 0], members[i, k, 1], links)
         for j in range(i - 1, -1, -1):
             if groups[j] != groups[i] and linked_from(
@@ -179,7 +204,23 @@ def _find_groups(members: Floats, k: int, links: LinkTables) -> Ints:
                 low, high = min(groups[i], groups[j]), max(groups[i], groups[j])
                 for other in range(i + 1):
                     groups[other] = low if groups[other] == high else groups[other]
-    return groups
+
+
+@borrowing
+@callee
+def _stays(places: Floats, row: int, k: int) -> bool:
+    """Whether one of some bodies (n, MOMENTS, 2) is at a moment where it was at the moment before."""
+    return k > 0 and places[row, k, 0] == places[row, k - 1, 0] and places[row, k, 1] == places[row, k - 1, 1]
+
+
+@borrowing
+@callee
+def _find_least(values: Floats) -> int:
+    """The index of the first least value."""
+    least = 0
+    for i in range(1, len(values)):
+        least = i if values[i] < values[least] else least
+    return least
 
 
 @kernel
@@ -222,10 +263,22 @@ def measure_breaks(
     watching = np.zeros((MOMENTS, len(paths)), np.int64)
     seen_from = np.empty((MOMENTS, len(paths), 2), np.int64)
     for k in range(MOMENTS):
-        found = _find_groups(members, k, mate_links)
+        all_stay = True
         for o in range(n):
-            groups[k, o] = found[o]
+            all_stay &= _stays(members, o, k)
+        found = groups[k]
+        if all_stay:
+            for o in range(n):
+                found[o] = groups[k - 1, o]
+        else:
+            _find_groups(members, k, mate_links, found)
+
         for p in range(len(paths)):
+            if all_stay and _stays(paths, p, k):
+                seen_from[k, p, 0], seen_from[k, p, 1] = seen_from[k - 1, p, 0], seen_from[k - 1, p, 1]
+                watching[k, p] = watching[k - 1, p]
+                continue
+
             located = locate(paths[p, k, 0], paths[p, k, 1], person_links)
             seen_from[k, p, 0], seen_from[k, p, 1] = located
             for o in range(n):  # bit g of `watching`: group g sees the person
@@ -236,13 +289,19 @@ def measure_breaks(
 
     # Add up the rollouts in the order of their other costs.
     costs = np.zeros((len(tracks), 3))
+    for c in range(len(tracks)):
+        costs[c, 0] = math.inf
     cheapest = np.full(wanted, math.inf)
     waiting = so_far.copy()
     first = np.zeros(MOMENTS, np.int64)  # the member that was linked last is tried first
     for _ in range(len(tracks)):
-        c = int(np.argmin(waiting))
-        total = so_far[c]
+        c = _find_least(waiting)
+        total = waiting[c]
+        if total >= cheapest[wanted - 1]:
+            break
+
         waiting[c] = math.inf
+        costs[c, 0] = 0.0
         fades = 1.0
         joined = 0
         for k in range(MOMENTS):

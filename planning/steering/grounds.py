@@ -12,6 +12,7 @@ import numpy as np
 
 from planning.arrays import Bools, Floats
 from planning.kernel import borrowing, callee, kernel
+from planning.paths.polyline import find_nearest_point
 from planning.segments import distance_to_capsules, distance_to_segment, gaps_to_capsules
 
 LEEWAY_M: Final = 0.15
@@ -24,6 +25,9 @@ not use the grant."""
 
 THINNEST_M: Final = 0.005
 """Least leeway of a path out of another robot's ground."""
+
+ROUNDED_M: Final = 0.0013
+"""A capsule whose radius has grown by this covers the original, even after both its ends and its radius are rounded."""
 
 
 @kernel
@@ -131,6 +135,19 @@ def enclose(capsules: Floats) -> Floats:
 
 
 @kernel
+def round_held(x: float, y: float, radius_m: float, capsules: Floats, largest_m: float) -> Floats:
+    """A disc and then some capsules (n, 5) for a report: (n + 1, 5), in whole millimetres, up to ``largest_m``."""
+    held = np.empty((len(capsules) + 1, 5))
+    disc = x, y, x, y, radius_m
+    for i in range(len(held)):
+        for k in range(5):
+            value_m = capsules[i - 1, k] if i else disc[k]
+            value_m += ROUNDED_M if k == 4 else 0.0
+            held[i, k] = min(np.rint(1e3 * value_m) / 1e3, largest_m)
+    return held
+
+
+@kernel
 def from_here_on(chain: Floats, x: float, y: float) -> Floats:
     """The rest of a chain of capsules (n, 5) from the point of its axis that is nearest to a position."""
     first = 0
@@ -151,15 +168,12 @@ def from_here_on(chain: Floats, x: float, y: float) -> Floats:
 def needed_capsules(track: Floats, x: float, y: float, capsules: Floats, radius_m: float) -> Bools:
     """Which capsules (n,) a disc needs on the rest of a track (m, 2) from a position on. Earlier ones are preferred."""
     needed = np.zeros(len(capsules), np.bool_)
-    first = 0
-    least = math.inf
-    for k in range(len(track)):
-        square = (track[k, 0] - x) ** 2 + (track[k, 1] - y) ** 2
-        if square < least:
-            first, least = k, square
+    first, _ = find_nearest_point(track, x, y)
     for k in range(first, len(track)):
         for i in range(len(capsules)):
-            if distance_to_capsules(track[k, 0], track[k, 1], capsules[i : i + 1]) <= 1e-9 - radius_m:
+            ax, ay = capsules[i, 0], capsules[i, 1]
+            bx, by = capsules[i, 2], capsules[i, 3]
+            if distance_to_segment(track[k, 0], track[k, 1], ax, ay, bx, by) - capsules[i, 4] <= 1e-9 - radius_m:
                 needed[i] = True
                 break
     return needed

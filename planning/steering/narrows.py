@@ -23,7 +23,7 @@ from numpy.typing import ArrayLike
 from planning.arrays import Bools, Floats
 from planning.guard.body import Body
 from planning.guard.outlines import HEADING_ERROR_RAD
-from planning.kernel import callee, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_segment
 
 GAP_M: Final = 0.05
@@ -52,6 +52,11 @@ RING_POINTS: Final = 48
 DIRECTIONS: Final = 24
 """Number of the directions in which a strip is tried, before the best one is refined."""
 
+_RING: Final = np.array(
+    [(math.cos(math.tau * k / RING_POINTS), math.sin(math.tau * k / RING_POINTS)) for k in range(RING_POINTS)]
+)
+"""(RING_POINTS, 2): the tested points of a circle with the radius 1."""
+
 
 class Lanes(NamedTuple):
     """The lanes beside n positions."""
@@ -63,11 +68,8 @@ class Lanes(NamedTuple):
     widths_m: Floats
     """(n,): the width of the corridor, with or without a lane. It is inf unless the position is in a corridor that the
     robot can bar."""
-
-    @property
-    def exist(self) -> Bools:
-        """Which positions (n,) have a lane."""
-        return np.asarray(self.inwards.any(axis=1))
+    exist: Bools
+    """(n,): which positions have a lane."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -111,14 +113,7 @@ class Narrows:
 
     def find_lanes(self, places: ArrayLike) -> Lanes:
         """The lanes beside some places (n, 2)."""
-        points = _read(places)
-        strips = measure_strips(points, self.walls, 2.0 * self.beside_m + LANE_SPARE_M)
-        widths_m = strips[:, 3]
-
-        has_lane = (widths_m >= self.least_width_m) & (widths_m < math.inf)
-        inwards = strips[:, :2] * has_lane[:, None]
-        from_wall_m = np.maximum(np.where(has_lane, widths_m, 0.0) - self.beside_m - LANE_SPARE_M, self.flank_m)
-        return Lanes(points + (from_wall_m - strips[:, 2])[:, None] * inwards, inwards, widths_m)
+        return Lanes(*place_lanes(_read(places), self.walls, self.beside_m, self.flank_m, self.least_width_m))
 
 
 def measure_slimmer_m(body: Body) -> float:
@@ -159,21 +154,15 @@ def find_barring(places: Floats, walls: Floats, ring_m: float, person_m: float) 
     """
     near = _select_walls(places, walls, ring_m + person_m)
     bars = np.zeros(len(places), np.bool_)
-    is_cut = np.empty(RING_POINTS, np.bool_)
-    ring = np.empty((RING_POINTS, 2))
-    for k in range(RING_POINTS):
-        ring[k, 0] = ring_m * math.cos(2.0 * math.pi * k / RING_POINTS)
-        ring[k, 1] = ring_m * math.sin(2.0 * math.pi * k / RING_POINTS)
-
     for p in range(len(places)):
-        is_cut[:] = False
+        is_cut = np.zeros(RING_POINTS, np.bool_)
         for w in range(len(near)):
             ax, ay = near[w, 0] - places[p, 0], near[w, 1] - places[p, 1]
             bx, by = near[w, 2] - places[p, 0], near[w, 3] - places[p, 1]
             least_m = person_m + near[w, 4]
             if distance_to_segment(0.0, 0.0, ax, ay, bx, by) < ring_m + least_m:
                 for k in range(RING_POINTS):
-                    x, y = ring[k, 0], ring[k, 1]
+                    x, y = ring_m * _RING[k, 0], ring_m * _RING[k, 1]
                     is_beyond = (ax * by - ay * bx) * ((ax - x) * (by - y) - (ay - y) * (bx - x)) < 0.0
                     is_hidden = is_beyond and (x * ay - y * ax) * (x * by - y * bx) <= 0.0
                     is_cut[k] = is_cut[k] or is_hidden or distance_to_segment(x, y, ax, ay, bx, by) < least_m
@@ -185,6 +174,7 @@ def find_barring(places: Floats, walls: Floats, ring_m: float, person_m: float) 
     return bars
 
 
+@borrowing
 @callee
 def _measure_strip(
     x: float, y: float, across_rad: float, from_m: float, to_m: float, walls: Floats
@@ -220,8 +210,8 @@ def _measure_strip(
     return against_m, towards_m
 
 
-@kernel
-def measure_strips(places: Floats, walls: Floats, widest_m: float) -> Floats:
+@callee
+def _measure_strips(places: Floats, walls: Floats, widest_m: float) -> Floats:
     """The corridor through each of some places (n, 2), if it is at most ``widest_m`` wide: (n, 4).
 
     The columns are the unit vector from the lane's wall to the middle, the distance from that wall, and the width.
@@ -247,7 +237,10 @@ def measure_strips(places: Floats, walls: Floats, widest_m: float) -> Floats:
             if best_m > widest_m:
                 break
 
-        is_corridor = 0.0 < best_m <= widest_m
+        if not 0.0 < best_m <= widest_m:
+            continue
+
+        is_corridor = True
         for from_m, to_m in ((GOES_ON_M[0], GOES_ON_M[1]), (-GOES_ON_M[1], -GOES_ON_M[0])):
             against_m, towards_m = _measure_strip(x, y, best_rad, from_m, to_m, near)
             is_corridor = is_corridor and against_m + towards_m <= widest_m
@@ -257,3 +250,24 @@ def measure_strips(places: Floats, walls: Floats, widest_m: float) -> Floats:
             strips[p, 2] = _measure_strip(x, y, best_rad, -STRIP_M, STRIP_M, near)[0]
             strips[p, 3] = best_m
     return strips
+
+
+@kernel
+def place_lanes(
+    places: Floats, walls: Floats, beside_m: float, flank_m: float, least_width_m: float
+) -> tuple[Floats, Floats, Floats, Bools]:
+    """The fields of :class:`Lanes` for some places (n, 2). The distances are those of :class:`Narrows`."""
+    strips = _measure_strips(places, walls, 2.0 * beside_m + LANE_SPARE_M)
+    on_lanes = places.copy()
+    inwards = np.zeros((len(places), 2))
+    widths_m = np.empty(len(places))
+    exist = np.zeros(len(places), np.bool_)
+    for p in range(len(places)):
+        widths_m[p] = strips[p, 3]
+        exist[p] = least_width_m <= widths_m[p] < math.inf
+        if exist[p]:
+            from_wall_m = max(widths_m[p] - beside_m - LANE_SPARE_M, flank_m)
+            for axis in range(2):
+                inwards[p, axis] = strips[p, axis]
+                on_lanes[p, axis] += (from_wall_m - strips[p, 2]) * strips[p, axis]
+    return on_lanes, inwards, widths_m, exist

@@ -126,31 +126,36 @@ def _is_in_sight(clearances: Grid, x: float, y: float, u: float, v: float, lengt
 @borrowing
 @callee
 def _pace_behind(
-    x: float, y: float, heading: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
+    x: float, y: float, heading: float, speed: float, persons: Floats, step: int, dynamics: Dynamics, clearances: Grid
 ) -> float:
-    """Estimate the speed to which the guard's limit for persons would hold a robot that drives in a direction."""
+    """Estimate how much of a speed, at least 0, the guard's limit for persons would leave a robot on a heading."""
     top = dynamics.top_m_s
-    allowed = dynamics.top_m_s
+    brakes_s = top / dynamics.brake_m_s2
+    allowed = min(speed, top)
     for p in range(len(persons)):
         u, v = persons[p, step, 0] - x, persons[p, step, 1] - y
         apart_m = persons[p, step, 4]
         unaware_s = persons[p, step, 5]
         walks_m_s = persons[p, step, 6]
         gap_m = math.sqrt(u * u + v * v) + 1e-9
-        brakes_s = top / dynamics.brake_m_s2
         if gap_m > apart_m + (top + walks_m_s) * (unaware_s + brakes_s):
             continue
 
         u, v = u / gap_m, v / gap_m
-        towards = u * math.cos(heading) + v * math.sin(heading)
         away = persons[p, step, 2] * u + persons[p, step, 3] * v
         away = min(away, persons[p, step, 7])
         stands_m = apart_m + approach_m(away, walks_m_s, unaware_s)
-        drives_m = max(towards, 0.0) * top * (unaware_s + 0.5 * brakes_s)
-        free_m = apart_m + drives_m + approach_m(away, walks_m_s, unaware_s + brakes_s)
+        nears_m = approach_m(away, walks_m_s, unaware_s + brakes_s)
+        stops_m = top * (unaware_s + 0.5 * brakes_s)
+        if gap_m >= apart_m + stops_m + nears_m:
+            continue
 
-        if towards > -0.3 and gap_m < free_m and _is_in_sight(clearances, x, y, u, v, gap_m - 0.1):
-            allowed = min(allowed, top * max(gap_m - stands_m, 0.0) / (free_m - stands_m + 1e-9))
+        towards = u * math.cos(heading) + v * math.sin(heading)
+        free_m = apart_m + max(towards, 0.0) * stops_m + nears_m
+        if towards > -0.3 and gap_m < free_m:
+            pace = top * max(gap_m - stands_m, 0.0) / (free_m - stands_m + 1e-9)
+            if pace < allowed and _is_in_sight(clearances, x, y, u, v, gap_m - 0.1):
+                allowed = pace
     return allowed
 
 
@@ -263,7 +268,7 @@ def roll_out(
 
             if len(persons) and speed != 0.0:
                 course = (aim if is_nimble else now.heading_rad) + (math.pi if speed < 0.0 else 0.0)
-                allowed = _pace_behind(x, y, course, persons, step, dynamics, clearances)
+                allowed = _pace_behind(x, y, course, abs(speed), persons, step, dynamics, clearances)
                 commands[c, 0] = speed if step == 0 else commands[c, 0]  # the guard itself limits the first step
                 speed = max(-allowed, min(speed, allowed))
             elif step == 0:
@@ -306,6 +311,38 @@ def _pursue(route: Floats, nearest: int, x: float, y: float, ahead_m: float) -> 
         spacing_m = math.sqrt((route[-1, 0] - route[-2, 0]) ** 2 + (route[-1, 1] - route[-2, 1]) ** 2)
         left_m += (len(route) - 1 - aim) * spacing_m
     return nearest, math.atan2(route[aim, 1] - y, route[aim, 0] - x), left_m
+
+
+@kernel
+def describe_paths(
+    paths: Floats, first: int, touch_m: float, unaware_s: float, top_m_s: float
+) -> tuple[Floats, Floats]:
+    """Return the first of a person's paths as :func:`roll_out` takes it, (STEPS, 8), and all at the moments.
+
+    Args:
+        paths: (p, t, 2), t > first + STEPS: the positions at each step.
+        first: the step at which the rollouts begin.
+        touch_m: the distance at which the robot has to stand.
+        unaware_s: the robot's reaction time.
+        top_m_s: the person's greatest speed.
+    """
+    likely = np.empty((STEPS, 8))
+    for step in range(STEPS):
+        x, y = paths[0, first + step, 0], paths[0, first + step, 1]
+        dx, dy = paths[0, first + step + 1, 0] - x, paths[0, first + step + 1, 1] - y
+        likely[step, 0], likely[step, 1] = x, y
+        likely[step, 2], likely[step, 3] = (dx - PITCH_M * round(dx / PITCH_M)) / STEP_S, dy / STEP_S
+        likely[step, 4] = touch_m
+        likely[step, 5] = unaware_s
+        likely[step, 6] = top_m_s
+        likely[step, 7] = math.inf
+
+    at_moments = np.empty((len(paths), MOMENTS, 2))
+    for p in range(len(paths)):
+        for k in range(MOMENTS):
+            for axis in range(2):
+                at_moments[p, k, axis] = paths[p, first + STEPS_PER_MOMENT * (k + 1), axis]
+    return likely, at_moments
 
 
 @kernel

@@ -17,7 +17,8 @@ from planning.footprint import Box
 from planning.guard.body import Dynamics
 from planning.guard.outlines import HEADING_ERROR_RAD, Margin, speed_within
 from planning.kernel import borrowing, kernel
-from planning.steering.window import Grid, interpolate
+from planning.paths.polyline import walk_points
+from planning.steering.window import Grid, blend, interpolate
 
 KNOT_M = 0.2
 RELAXATIONS = 60
@@ -35,6 +36,9 @@ tracking errors."""
 
 STRAYS_M: Final = 0.06
 """Lateral tracking error for which a route's speeds allow."""
+
+BORDER_M: Final = 0.4
+"""A route ends this far before the border of the window."""
 
 FLANK_M: Final = 0.075
 """Greatest spacing of the points at which the clearance of a robot's sides is measured. A jamb between two points seems
@@ -57,21 +61,67 @@ def measure_room(clearances: Grid, x: float, y: float, heading_rad: float, room:
     """
     values, x0, y0, cell_m = clearances
     front_m, back_m, side_m, radius_m = room.box
-    centre_m = interpolate(values, x0, y0, cell_m, x, y)
+    per_m = 1.0 / cell_m
+    column, row = (x - x0) * per_m, (y - y0) * per_m
+    centre_m = blend(values, column, row)
     if centre_m >= room.margin.full_m or side_m >= radius_m:
         return centre_m
 
-    u, v = math.cos(heading_rad), math.sin(heading_rad)
+    u, v = per_m * math.cos(heading_rad), per_m * math.sin(heading_rad)
     gap_m = centre_m - side_m
     pieces = math.ceil((front_m + back_m) / FLANK_M)
+    piece_m = (front_m + back_m) / pieces
     for piece in range(pieces + 1):
-        ahead_m = (front_m + back_m) * piece / pieces - back_m
-        for left_m in (side_m, -side_m):
-            at_x, at_y = x + ahead_m * u - left_m * v, y + ahead_m * v + left_m * u
-            gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, at_x, at_y))
-    for end_m in (front_m, -back_m):
-        gap_m = min(gap_m, interpolate(values, x0, y0, cell_m, x + end_m * u, y + end_m * v))
+        ahead_m = piece * piece_m - back_m
+        a, b = column + ahead_m * u, row + ahead_m * v
+        left_m = blend(values, a - side_m * v, b + side_m * u)
+        right_m = blend(values, a + side_m * v, b - side_m * u)
+        gap_m = min(gap_m, left_m, right_m)
+    gap_m = min(gap_m, blend(values, column + front_m * u, row + front_m * v))
+    gap_m = min(gap_m, blend(values, column - back_m * u, row - back_m * v))
     return max(gap_m + (1.0 - HEADING_ERROR_RAD) * radius_m, centre_m)
+
+
+@kernel
+def sample_within(
+    path: Floats, length_m: float, spacing_m: float, x: float, y: float, half_m: float
+) -> tuple[Floats, float]:
+    """Return evenly spaced points (r, 2) of a path until it leaves a window, and the length up to the last of them.
+
+    The first point is always among them, and so is the path's end if it is reached.
+
+    Args:
+        path: (m, 2): the path.
+        length_m: its length.
+        spacing_m: the distance between two points.
+        x: the window's middle.
+        y: the window's middle.
+        half_m: half the window's width. No more than three times this length of the path is sampled.
+    """
+    reaches_end = length_m <= 3.0 * half_m
+    along_m = np.empty(math.ceil(min(length_m, 3.0 * half_m) / spacing_m) + reaches_end)
+    for k in range(len(along_m)):
+        along_m[k] = k * spacing_m
+    if reaches_end:
+        along_m[-1] = length_m
+
+    points = walk_points(path, along_m)
+    count = 0
+    while count < len(points) and max(abs(points[count, 0] - x), abs(points[count, 1] - y)) <= half_m - BORDER_M:
+        count += 1
+    count = max(count, 1)
+    return points[:count], along_m[count - 1]
+
+
+@borrowing
+@kernel
+def find_least_clearance(clearances: Grid, route: Floats, points: int) -> float:
+    """The least clearance of every second point after the start, among a route's first ``points``; or inf."""
+    values, x0, y0, cell_m = clearances
+    least_m = math.inf
+    for k in range(2, min(points, len(route)), 2):
+        least_m = min(least_m, interpolate(values, x0, y0, cell_m, route[k, 0], route[k, 1]))
+    return least_m
 
 
 @kernel

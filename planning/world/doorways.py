@@ -7,8 +7,10 @@ wall is no jamb. Doors between walls with ragged ends are not found.
 
 from __future__ import annotations
 
+import math
+from dataclasses import dataclass
 from functools import lru_cache
-from typing import Final, NamedTuple
+from typing import Final
 
 import numpy as np
 from scipy.spatial import KDTree
@@ -49,10 +51,14 @@ PASSES_M: Final = 0.55
 LANE_M: Final = 0.7
 """The lane through a door reaches this far from either side of its wall."""
 
+_IN_DOOR_M: Final = math.hypot(0.5 * WIDEST_M, 0.5 * BOX_M + BESIDE_M)
+"""No position in a door is farther from its middle."""
+
 _WIDTHS_M: Final = np.arange(NARROWEST_M, WIDEST_M + 0.01, 0.05)
 
 
-class Doors(NamedTuple):
+@dataclass(frozen=True, eq=False)
+class Doors:
     """The d doors of a floor; metres, map frame. A door between two jambs is listed twice."""
 
     middles: Floats
@@ -62,6 +68,11 @@ class Doors(NamedTuple):
     widths_m: Floats
     depths_m: Floats
     """(d,): the thickness of each door's wall."""
+
+    def near(self, position: tuple[float, float], within_m: float) -> dict[int, float]:
+        """The distance from a position of each door whose middle is nearer than ``within_m``, by the door's row."""
+        around = _list_around(self, position[0] // 1.0, position[1] // 1.0, within_m)
+        return {row: away_m for row, middle in around if (away_m := math.dist(position, middle)) < within_m}
 
     def gaps(self, beside_m: float) -> Floats:
         """The capsules (d, 5) from jamb to jamb that reach ``beside_m`` from either side of the wall."""
@@ -77,6 +88,13 @@ class Doors(NamedTuple):
         """The capsules (d, 5) in which a person walks through each door, with ``wider_m`` more room on either side."""
         along = (0.5 * self.depths_m + LANE_M)[:, None] * self.across[:, ::-1] * (-1.0, 1.0)
         return np.column_stack([self.middles - along, self.middles + along, 0.5 * self.widths_m + wider_m])
+
+
+@lru_cache(maxsize=256)
+def _list_around(doors: Doors, west: float, south: float, within_m: float) -> list[tuple[int, list[float]]]:
+    """The row and middle of each door that may be within a distance of the square metre with this corner."""
+    is_near = np.abs(doors.middles - (west + 0.5, south + 0.5)).max(axis=1) <= within_m + 0.5
+    return list(zip(np.flatnonzero(is_near).tolist(), doors.middles[is_near].tolist(), strict=True))
 
 
 @lru_cache(maxsize=8)
@@ -135,9 +153,12 @@ def _is_only_gap(floor: Environment, wall: int) -> bool:
 
 
 def is_in_door(floor: Environment, position: tuple[float, float]) -> bool:
-    """Whether a position (metres, map frame) is in a door of a floor. O(doors)."""
+    """Whether a position (metres, map frame) is in a door of a floor."""
     doors = find_doors(floor)
-    dx, dy = (position - doors.middles).T
-    u, v = doors.across.T
-    is_between = np.abs(dx * u + dy * v) < 0.5 * doors.widths_m
-    return bool((is_between & (np.abs(dy * u - dx * v) <= 0.5 * doors.depths_m + BESIDE_M)).any())
+    for row in doors.near(position, _IN_DOOR_M):
+        dx, dy = (position - doors.middles[row]).tolist()
+        u, v = doors.across[row].tolist()
+        is_between = abs(dx * u + dy * v) < 0.5 * doors.widths_m[row]
+        if is_between and abs(dy * u - dx * v) <= 0.5 * doors.depths_m[row] + BESIDE_M:
+            return True
+    return False

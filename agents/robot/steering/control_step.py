@@ -41,7 +41,7 @@ from agents.robot.steering.teammates import Teammates
 from agents.robot.steering.trail import RetreatTrail
 from planning.arrays import Floats
 from planning.guard.body import BodyState
-from planning.guard.scene import Scene
+from planning.guard.scene import NOWHERE, Scene
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
 from protocol.messages import Capsule, RobotTask, Router, State
@@ -233,11 +233,14 @@ class DriverSeat:
 
         # Gather the scene and the teammates.
         held.follow_into(position, self.space)
-        scene = Scene(body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable)
+        fresh = NOWHERE
         if woken.lost:
             self._track.forget()
         elif body.backs_m_s:
-            scene = replace(scene, fresh_track=self._track.follow(position, motion.state.speed_m_s, now_s))
+            fresh = self._track.follow(position, motion.state.speed_m_s, now_s)
+        scene = Scene(
+            body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable, fresh_track=fresh
+        )
         state = self._commander.foresee(scene, woken.heading_rad)
         near = Vicinity(floor, position)
         self._vanished.follow(near, body, now_s)
@@ -263,7 +266,7 @@ class DriverSeat:
         # Keep the ground that the command needs, and release the ground that the robot has left.
         if command.track is not None:
             held.commit(command.track, body, now_s)
-        claim = None if retreats or manoeuvre.claim is None else np.vstack([position, manoeuvre.claim[1:]])
+        claim = None if retreats or manoeuvre.claim is None else np.concatenate(([position], manoeuvre.claim[1:]))
         if is_led:
             trail = self._trail.follow(position, held.latest_s, teammates, now_s)
             if motions.odometry.awaits_motion:  # the robot may be anywhere on its ground
@@ -331,7 +334,9 @@ class DriverSeat:
             silent = self.strangers.ground
         grounds = len(silent)
         silent = self._routers.add_islands_to(silent)
-        wrecks = np.vstack([*part.wrecks, silent[grounds:]]) if self._drives_in_parts else None
+        wrecks = None
+        if self._drives_in_parts:
+            wrecks = np.concatenate((part.wrecks, silent[grounds:])) if part.wrecks else silent[grounds:]
 
         snapshot = self._snapshots.make(
             around,

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Mapping
+from itertools import pairwise
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -21,12 +22,12 @@ from planning.arrays import Floats
 from planning.guard.limits import door_margin
 from planning.paths.carving import carve
 from planning.paths.geodesic import GeodesicMap
-from planning.paths.polyline import head, length, walk, walk_points
+from planning.paths.polyline import head, length, space_evenly, walk
 from planning.segments import find_clear, gaps_to_capsules
 from planning.steering.narrows import measure_slimmer_m
 from planning.steering.rollouts import STEP_S, STEPS
-from planning.steering.routes import KNOT_M, Room, pace_route, relax_band
-from planning.steering.window import Grid, centre_route, interpolate, measure_clearances, measure_ways
+from planning.steering.routes import KNOT_M, Room, find_least_clearance, pace_route, relax_band, sample_within
+from planning.steering.window import Grid, centre_route, draw_capsules, measure_clearances, measure_ways
 from protocol.messages import Point
 
 CELL_M: Final = 0.06
@@ -38,11 +39,11 @@ WAY_CELL_M: Final = 0.15
 ROUTE_SPACING_M: Final = 0.08
 """Spacing of the points of the route."""
 
-POINTS_AHEAD = slice(2, 40, 2)
-"""Indices of the route's points that are checked for a narrow passage."""
+POINTS_AHEAD = 40
+"""This many points at the start of the route are checked for a narrow passage."""
 
-NEAREST_POINTS = 7
-""":attr:`Course.narrowest_m` is computed from the first this many of :data:`POINTS_AHEAD`."""
+NEAREST_POINTS = 16
+""":attr:`Course.narrowest_m` is computed from this many points at the start of the route."""
 
 SHIFT_M: Final = 0.7
 """The window is centred on the robot again when the robot is this far from its middle."""
@@ -71,6 +72,8 @@ class Course(NamedTuple):
 
     path: Floats
     """(m, 2): the shortest path from where the robot was to the goal."""
+    length_m: float
+    """The length of that path."""
     route: Floats
     """(r, 2): evenly spaced points of the path within the window, moved away from the walls, with round bends."""
     inwards: Floats
@@ -105,6 +108,10 @@ class CourseKeeper:
         self._middle: Point = (math.inf, math.inf)
         self._drawn: tuple[Floats, ...] = ()
         """The arrays of obstacles from which the clearances were measured."""
+        self._from_walls: Floats = np.empty((0, 0))
+        """The clearances from the walls alone, which change far less often than the other obstacles."""
+        self._most_m = body.clear_m + 2.0 * ROOM_M
+        """The greatest clearance that makes a difference."""
         self._course: Course | None = None
         self._goal = self._middle
         self._made_s = -math.inf
@@ -118,10 +125,11 @@ class CourseKeeper:
 
         # Move the window with the robot, and measure the clearances again if the window or an obstacle has changed.
         if course is None or math.dist(position, self._middle) > SHIFT_M or drawn[0] is not self._drawn[0]:
-            self._middle = position
+            self._move_window(position, snapshot.scene.walls)
             course = None
         if course is None or any(one is not known for one, known in zip(drawn, self._drawn, strict=True)):
-            self._drawn, clearances = drawn, self._measure(np.concatenate(drawn))
+            self._drawn = drawn
+            clearances = self._measure(snapshot.silent, snapshot.things)
         else:
             clearances = course.clearances
 
@@ -135,15 +143,25 @@ class CourseKeeper:
             self._barred = barred
             course = self._plot(snapshot, *self._find_path(snapshot, goal), clearances, obstacles)
 
-        self._course = course._replace(clearances=clearances)
+        self._course = course if course.clearances is clearances else course._replace(clearances=clearances)
         return self._course
 
-    def _measure(self, walls: Floats) -> Grid:
-        """The grid of clearances from the capsules ``walls`` (w, 5), in the current window."""
-        x0 = self._middle[0] - self._half_m
-        y0 = self._middle[1] - self._half_m
+    def _move_window(self, middle: Point, walls: Floats) -> None:
+        """Centre the window on a position, and measure the clearances from the capsules ``walls`` (w, 5)."""
+        self._middle = middle
         nodes = int(2 * self._half_m / CELL_M)
-        return measure_clearances(walls, x0, y0, CELL_M, nodes, self._body.clear_m + 2.0 * ROOM_M), x0, y0, CELL_M
+        self._from_walls = measure_clearances(walls, *self._corner, CELL_M, nodes, self._most_m)
+
+    @property
+    def _corner(self) -> Point:
+        """The position of the window's first node."""
+        return self._middle[0] - self._half_m, self._middle[1] - self._half_m
+
+    def _measure(self, *obstacles: Floats) -> Grid:
+        """The grid of clearances from the walls, and from more arrays of capsules (o, 5)."""
+        clearances = self._from_walls.copy(), *self._corner, CELL_M
+        draw_capsules(*clearances, np.concatenate(obstacles), self._most_m)
+        return clearances
 
     def _find_path(self, snapshot: Snapshot, goal: Point) -> tuple[Floats, LocalPath]:
         """The shortest path to the goal, and its part on the robot's storey or flight of stairs."""
@@ -212,39 +230,44 @@ class CourseKeeper:
             local = LocalPath(leaving, local.rest_m + length(local.points), local.waits_for)
         path = local.points
 
-        # Sample the part of the path that lies within the window.
         length_m = length(path)
-        along_m = np.append(np.arange(0.0, min(length_m, 3.0 * self._half_m), ROUTE_SPACING_M), length_m)
-        along_m = along_m if length_m <= 3.0 * self._half_m else along_m[:-1]
-        route = walk(path, along_m)
-        outside = np.flatnonzero(np.abs(route - self._middle).max(axis=1) > self._half_m - 0.4)
-        route = route[: max(int(outside[0]), 1)] if len(outside) else route
-
-        rest_m = local.rest_m + length_m - float(along_m[len(route) - 1])
+        route, sampled_m = sample_within(path, length_m, ROUTE_SPACING_M, *self._middle, self._half_m)
+        rest_m = local.rest_m + length_m - sampled_m
         if leaving is None:
             route = centre_route(route, clearances, clear_m + ROOM_M)
             route = _round_off(route, clearances, body)
 
         # Find the speeds that the route allows. A lane is near its wall, but it is no door.
-        is_tight = min(_measure_ahead_m(route, clearances), default=math.inf) < clear_m
+        is_tight = find_least_clearance(clearances, route, POINTS_AHEAD) < clear_m
         room = room_of(body, is_at_door=is_tight and leaving is None)
-        paces_m_s = np.full(len(route), body.top_m_s)
-        if body.takes != "steps":
+        if body.takes == "steps":
+            paces_m_s = np.full(len(route), body.top_m_s)
+        else:
             paces_m_s = pace_route(route, clearances, body.dynamics, room)
 
         # Keep to the lanes. A goal in a narrow corridor moves onto its lane too.
-        inwards = np.zeros_like(route)
+        inwards = np.zeros(route.shape)
         if leaving is None:
             route, inwards = keep_to_lanes(route, snapshot, body, obstacles)
-        if inwards[-1].any() and rest_m < ROUTE_SPACING_M:
+        if rest_m < ROUTE_SPACING_M and np.count_nonzero(inwards[-1]):
             whole = np.vstack([whole[:-1], snapshot.floor.routes.nearest(route[-1])])
 
         cell_m = min(WAY_CELL_M, body.door_m)
         ways = measure_ways(clearances, cell_m, route, rest_m, clear_m, obstacles), *clearances[1:3], cell_m
-        least_m = min(_measure_ahead_m(route, clearances)[:NEAREST_POINTS], default=math.inf)
-        narrowest_m = max(least_m + measure_slimmer_m(body), body.door_m)
-        course = Course(whole, route, inwards, paces_m_s, clearances, ways, room, narrowest_m, local.waits_for)
-        return course._replace(leaves_wall=leaving is not None)
+        least_m = find_least_clearance(clearances, route, NEAREST_POINTS)
+        return Course(
+            path=whole,
+            length_m=length(whole),
+            route=route,
+            inwards=inwards,
+            paces_m_s=paces_m_s,
+            clearances=clearances,
+            ways=ways,
+            room=room,
+            narrowest_m=max(least_m + measure_slimmer_m(body), body.door_m),
+            waits_for=local.waits_for,
+            leaves_wall=leaving is not None,
+        )
 
 
 def _round_off(route: Floats, clearances: Grid, body: SteeredBody) -> Floats:
@@ -252,12 +275,8 @@ def _round_off(route: Floats, clearances: Grid, body: SteeredBody) -> Floats:
     if body.takes == "steps":
         return route
     wanted_m = body.box.side_m + (body.clear_m - body.radius_m) + ROOM_M
-    return _spaced(relax_band(_spaced(route, KNOT_M), clearances, wanted_m, body.box.side_m), ROUTE_SPACING_M)
-
-
-def _measure_ahead_m(route: Floats, clearances: Grid) -> list[float]:
-    """The clearance of the points :data:`POINTS_AHEAD` of a route (r, 2)."""
-    return [interpolate(*clearances, x, y) for x, y in route[POINTS_AHEAD].tolist()]
+    band = relax_band(space_evenly(route, KNOT_M), clearances, wanted_m, body.box.side_m)
+    return space_evenly(band, ROUTE_SPACING_M)
 
 
 def room_of(body: SteeredBody, *, is_at_door: bool) -> Room:
@@ -267,15 +286,9 @@ def room_of(body: SteeredBody, *, is_at_door: bool) -> Room:
 
 def _is_barred(path: Floats, capsules: Floats, clear_m: float) -> bool:
     """Whether a path (m, 2) comes nearer than ``clear_m`` to any of the capsules (c, 5)."""
-    pieces = np.hstack([path[:-1], path[1:]]).tolist() if len(capsules) else []
-    return any(gaps_to_capsules(a, b, c, d, capsules).min() < clear_m for a, b, c, d in pieces)
-
-
-def _spaced(path: Floats, pitch_m: float) -> Floats:
-    """A path (m, 2), resampled at an even spacing of at most ``pitch_m``."""
-    pieces = math.ceil((length_m := length(path)) / pitch_m)
-    return walk_points(path, np.arange(pieces + 1.0) * (length_m / pieces)) if pieces else path
+    pieces = pairwise(path.tolist() if len(capsules) else ())
+    return any(min(gaps_to_capsules(a, b, c, d, capsules).tolist()) < clear_m for (a, b), (c, d) in pieces)
 
 
 def _shortest(routes: GeodesicMap, start: Point | Floats, goal: Point | Floats) -> Floats:
-    return routes.path(routes.nearest(start), routes.nearest(goal))
+    return routes.path(routes.nearest_point(start), routes.nearest_point(goal))

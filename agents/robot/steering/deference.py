@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Final
+
+import numpy as np
 
 from agents.robot.steering import terms
 from planning.arrays import Floats
@@ -26,13 +27,17 @@ _ROOM_TERMS: Final = (
 FOR_OTHERS: Final = frozenset((*terms.LINK_TERMS, *(term.__name__ for term in _ROOM_TERMS)))
 """The names of the cost terms that keep links, or leave room to persons and teammates."""
 
+_OTHERS_ROWS: Final = [row for row, name in enumerate(terms.TERM_NAMES) if name in FOR_OTHERS]
+_OWN_ROWS: Final = np.array([row for row, name in enumerate(terms.TERM_NAMES) if name not in FOR_OTHERS])
+_PROGRESS_ROW: Final = terms.TERMS.index(terms.progress)
 
-def defers(costs: Mapping[str, Floats], wish: int) -> bool:
+
+def defers(costs: Floats, wish: int) -> bool:
     """Whether a robot would make more progress without the cost terms in :data:`FOR_OTHERS`.
 
-    ``costs`` has each term's costs (c,) of c rollouts, and ``wish`` is the index of the rollout that the pilot (the
+    ``costs`` (t, c) has each term's costs of c rollouts, and ``wish`` is the index of the rollout that the pilot (the
     local planner) prefers. A *rollout* is a simulated motion of the robot.
     """
-    alone = terms.add_up(cost for name, cost in costs.items() if name not in FOR_OTHERS).argmin()
-    spares = any(cost[wish] < cost[alone] for name, cost in costs.items() if name in FOR_OTHERS)
-    return spares and bool(costs["progress"][alone] < costs["progress"][wish])
+    wished: list[float] = costs[:, wish].tolist()
+    alone: list[float] = costs[:, costs.take(_OWN_ROWS, axis=0).sum(axis=0).argmin()].tolist()
+    return alone[_PROGRESS_ROW] < wished[_PROGRESS_ROW] and any(wished[row] < alone[row] for row in _OTHERS_ROWS)

@@ -83,4 +83,4 @@ def report_driving(
 
 
 def _points(positions: Floats) -> tuple[Point, ...]:
-    return tuple(map(tuple, positions.round(2).tolist()))
+    return tuple([(round(100.0 * x) / 100.0, round(100.0 * y) / 100.0) for x, y in positions.tolist()])

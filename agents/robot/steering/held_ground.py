@@ -23,7 +23,7 @@ from planning.arrays import Floats
 from planning.paths.polyline import length, walk
 from planning.segments import NO_CAPSULES, distance_to_capsules
 from planning.space import Space
-from planning.steering.grounds import from_here_on, needed_capsules
+from planning.steering.grounds import from_here_on, needed_capsules, round_held
 from protocol.messages import ActingGrants, Authority, Capsule, Grants, GroundReport, Point, Term
 
 MOST_BEHIND: Final = 24
@@ -133,7 +133,7 @@ class HeldGround:
             if own is None:  # an operator has freed its ground
                 self._kept = self._ahead = NO_CAPSULES
             silent = _capsules([one.within for one in grants.holdings if one.silent and one.robot != self._name])
-            self.silent = self.silent if np.array_equal(silent, self.silent) else silent
+            self.silent = self.silent if silent is self.silent or np.array_equal(silent, self.silent) else silent
 
     def follow_into(self, position: Point, space: Space) -> None:
         """Project all ground onto the storey or flight of stairs of the robot's position, which may have changed."""
@@ -178,7 +178,7 @@ class HeldGround:
             needed |= needed_capsules(track, x, y, pool, body.ground_m)
         needed[: len(ahead)] = True
 
-        self._kept = pool[needed]
+        self._kept = pool.compress(needed, axis=0)
         self._ahead = ahead
         self._granted = None
 
@@ -197,14 +197,17 @@ class HeldGround:
         self._began_s = min(self._began_s, now_s)
         if position is None or (self._is_restarted and now_s < self._began_s + body.stands_after_s):
             return self.acknowledge()
-        if claim is not None and not np.abs(claim - position).max() < FARTHEST_M:
+
+        x, y = float(position[0]), float(position[1])
+        if claim is not None and not all(
+            abs(u - x) < FARTHEST_M and abs(v - y) < FARTHEST_M for u, v in claim.tolist()
+        ):
             claim = None
 
-        # Enlarge the radii, so that the rounded capsules still cover all that the robot holds.
-        held = np.vstack([(*position, *position, body.ground_m), self._kept]) + np.array([0.0, 0.0, 0.0, 0.0, 0.0013])
+        held = round_held(x, y, body.ground_m, self._kept, LARGEST_M)
         return structs.replace(
             self.acknowledge(),
-            holds=tuple(map(tuple, held.round(3).clip(max=LARGEST_M).tolist())),
+            holds=tuple(map(tuple, held.tolist())),
             claim=() if claim is None else tuple(map(tuple, claim[:MOST_CLAIMED].round(2).tolist())),
         )
 

@@ -57,13 +57,13 @@ def keep_to_lanes(route: Floats, snapshot: Snapshot, body: SteeredBody, obstacle
         The new route, and at each of its points the unit vector from the lane to the middle, (r, 2). That vector is
         zero where the route is not on a lane.
     """
-    rows = np.arange(len(route))
     knots = snapshot.narrows.find_lanes(route[::KNOT_POINTS])
-    if not knots.exist.any() or snapshot.floor.possible.space.is_on_stairs(snapshot.position):
-        return route, np.zeros_like(route)
+    if not np.count_nonzero(knots.exist) or snapshot.floor.possible.space.is_on_stairs(snapshot.position):
+        return route, np.zeros(route.shape)
 
+    rows = np.arange(len(route))
     nearest = np.minimum((rows + KNOT_POINTS // 2) // KNOT_POINTS, len(knots.places) - 1)
-    lanes = Lanes(*(column[nearest] for column in knots))
+    lanes = Lanes._make(column[nearest] for column in knots)
     off_m = ((route - lanes.places) * lanes.inwards).sum(axis=1)
     along_m = np.append(0.0, np.hypot(*np.diff(route, axis=0).T).cumsum())
 
@@ -133,10 +133,12 @@ def leave_wall(path: Floats, snapshot: Snapshot, body: SteeredBody) -> Floats | 
     The result is None if the robot need not turn round, can do so where it is, is in a door, or has to let a person
     get away first.
     """
-    position = np.array(snapshot.position)
-    heading = np.array([math.cos(snapshot.state.heading_rad), math.sin(snapshot.state.heading_rad)])
-    if length(path) < 0.5 * LEAVES_M or has_room_to_turn(position, snapshot, body, WALL_SPARE_M):
+    if body.outline is None or length(path) < 0.5 * LEAVES_M:
         return None
+    position = np.array(snapshot.position)
+    if has_room_to_turn(position, snapshot, body, WALL_SPARE_M):
+        return None
+    heading = np.array([math.cos(snapshot.state.heading_rad), math.sin(snapshot.state.heading_rad)])
     if (walk(path, np.array([0.5 * LEAVES_M]))[0] - path[0]) @ heading > 0.0:
         return None
     if is_in_door(snapshot.floor.possible, snapshot.position) or _is_person_behind(position, heading, snapshot):

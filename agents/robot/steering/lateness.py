@@ -45,5 +45,7 @@ class LatenessWatch:
         while self._late and self._late[0][0] < now_s - REMEMBERED_S:
             self._late.popleft()
 
+        if len(self._late) < LATE_GAPS:
+            return DURATIONS[0]
         pairs = zip(DURATIONS, NEAR_SHARES, strict=True)
         return next(one for one, near in pairs if sum(gap > near * one for _, gap in self._late) < LATE_GAPS)

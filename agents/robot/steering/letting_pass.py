@@ -120,8 +120,8 @@ class LettingPass:
         """The teammate whose path (m, 2) the robot would bar by resting at its goal, and that path."""
         rests = math.dist(snapshot.position, snapshot.task.goal) < AT_GOAL_M
         for mate in () if snapshot.task.escorts else snapshot.teammates:
-            is_near = math.dist(mate.intention[0], snapshot.position) < WAITS_M
-            is_due = mate.name == self._mate or (self._mate is None and rests and is_near)
+            meets = rests and math.dist(mate.position, snapshot.position) < WAITS_M
+            is_due = mate.name == self._mate or (self._mate is None and meets)
             path = _find_barred_path(mate, snapshot, body) if is_due else None
             if path is not None and not self._has_stalled(mate, snapshot.time_s):
                 return mate, path
@@ -157,15 +157,16 @@ def _find_barred_path(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> 
     """A teammate's path (m, 2) to its goal, if the robot bars it here or on its own way back; else None."""
     if mate.task is None or mate.task.escorts:
         return None
-    narrows = _find_narrows(mate, snapshot, body)
-    path = snapshot.floor.find_path(mate.intention[0], mate.task.goal)
+    path = snapshot.floor.find_path(mate.position, mate.task.goal)
     if length(path) < AT_GOAL_M:
         return None
 
     back = snapshot.floor.find_path(snapshot.position, snapshot.task.goal)
     places = np.vstack([snapshot.position, walk(back, np.arange(AT_GOAL_M, length(back), SAMPLE_M))])
     is_on_path = distances(path, places) < min(body.ground_m + mate.ground_m, math.dist(path[0], snapshot.position))
-    return path if narrows.bars(places[is_on_path]).any() else None
+    if not np.count_nonzero(is_on_path):
+        return None
+    return path if _find_narrows(mate, snapshot, body).bars(places[is_on_path]).any() else None
 
 
 def _choose_bay(

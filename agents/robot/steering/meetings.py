@@ -69,8 +69,8 @@ class Meeting:
     """When the person last approached the robot, or was held up."""
     held_at: Floats | None = None
     """(2,): where the person last was while a robot held them up, or barred their stairs; None if none has."""
-    held_by: Floats | None = None
-    """(2,): where the robot stood that last held the person up."""
+    held_by: Point | None = None
+    """Where the robot stood that last held the person up."""
     away_m: float = math.inf
     """The length of the person's path to the robot."""
     approach_m_s: float = 0.0
@@ -100,7 +100,7 @@ class Meetings:
         now_s: float,
     ) -> list[Meeting]:
         """The meetings of this control period, the nearest person first. ``destinations`` has the persons' paths."""
-        robots = np.array([position, *(one.intention[0] for one in teammates)])
+        robots = [position, *(one.position for one in teammates)] if forecasts else []
         before = self._meetings
         self._meetings = {}
 
@@ -112,24 +112,33 @@ class Meetings:
 
 
 def _goes_on(
-    meeting: Meeting, forecast: PersonForecast, robots: Floats, narrows: Narrows, walks: GeodesicMap, now_s: float
+    meeting: Meeting,
+    forecast: PersonForecast,
+    robots: Sequence[Point],
+    narrows: Narrows,
+    walks: GeodesicMap,
+    now_s: float,
 ) -> bool:
-    """Update a meeting, and return whether it begins or goes on. The first of ``robots`` (n, 2) is this robot."""
-    here = walks.nearest(robots[0])
-    now_m, soon_m = (walks.length(walks.nearest(one), here) for one in forecast.likely[[0, APPROACH_STEPS], :2])
+    """Update a meeting, and return whether it begins or goes on. The first of ``robots`` is this robot."""
+    x, y, u, v = forecast.likely[0, :4].tolist()
+    soon_x, soon_y = forecast.likely[APPROACH_STEPS, :2].tolist()
+    here = walks.nearest_point(robots[0])
+    now_m = walks.length(walks.nearest_point((x, y)), here)
+    soon_m = now_m if (soon_x, soon_y) == (x, y) else walks.length(walks.nearest_point((soon_x, soon_y)), here)
     meeting.away_m = now_m
     meeting.approach_m_s = (now_m - soon_m) / (APPROACH_STEPS * STEP_S) if max(now_m, soon_m) < math.inf else 0.0
 
     # Steps often hide a person from all radios, so on stairs the forecast counts even without a range.
-    robot_climbs, person_climbs = walks.environment.space.are_on_stairs([robots[0], forecast.position]).tolist()
+    robot_climbs = walks.environment.space.is_on_stairs(robots[0])
+    person_climbs = walks.environment.space.is_on_stairs((x, y))
     is_at_stairs = robot_climbs or person_climbs
     is_known = is_at_stairs or not forecast.is_lost
     walks_m_s = APPROACH_SHARE * forecast.top_m_s * (STAIRS_SHARE if person_climbs else 1.0)
-    stands = math.hypot(*forecast.likely[0, 2:4]) < walks_m_s
+    stands = math.hypot(u, v) < walks_m_s
 
-    near = robots[np.hypot(*(robots - forecast.position).T) < narrows.radius_m + forecast.radius_m + HELD_M]
-    holding = near[narrows.bars(near)] if is_known and stands and len(near) else near[:0]
-    meeting.is_held_up = len(holding) > 0
+    near = [robot for robot in robots if math.dist(robot, (x, y)) < narrows.radius_m + forecast.radius_m + HELD_M]
+    holding = next((robot for robot in near if is_known and stands and narrows.bars(robot)[0]), None)
+    meeting.is_held_up = holding is not None
     has_begun = meeting.came_s > -math.inf
     is_in_reach = now_m < (STAIRS_COMES_M if is_at_stairs else COMES_M)
     comes = is_known and meeting.approach_m_s >= walks_m_s
@@ -142,7 +151,7 @@ def _goes_on(
     bars_stairs = has_begun and robot_climbs and now_m < (STAIRS_COMES_M if person_climbs else COMES_M)
     if meeting.is_held_up or bars_stairs:
         meeting.held_at = forecast.position
-        meeting.held_by = holding[0] if meeting.is_held_up else None
+        meeting.held_by = holding
     if (comes or meeting.is_held_up) and (has_begun or is_in_reach):
         meeting.came_s = now_s
     if bars_stairs and meeting.approach_m_s > -walks_m_s:
@@ -163,8 +172,8 @@ def _choose_patience_s(meeting: Meeting, person: Floats, stands: bool) -> float:
     return RETURNS_S if has_stepped_back else PATIENCE_S
 
 
-def _share_nearing(forecast: PersonForecast, place: Floats, walks: GeodesicMap) -> float:
-    """The share of a person's forecast paths that soon come nearer to a place (2,)."""
+def _share_nearing(forecast: PersonForecast, place: Point, walks: GeodesicMap) -> float:
+    """The share of a person's forecast paths that soon come nearer to a place."""
     first_m, later_m = (
         walks.lengths(place, np.array([walks.nearest(one) for one in forecast.paths[:, moment]]))
         for moment in (0, NEARS_MOMENT)

@@ -22,7 +22,7 @@ from planning.environment.certain_sight import pulled_inside
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import walk
 from planning.paths.walking_on import walk_on
-from planning.steering.rollouts import STEP_S, STEPS, STEPS_PER_MOMENT
+from planning.steering.rollouts import STEP_S, STEPS, describe_paths
 
 PATHS: Final = 12
 """Number of paths in a forecast from a track."""
@@ -85,6 +85,7 @@ class PersonLookout:
         # Take the announced path if there is one, and else the paths from the track.
         if isinstance(tracker, AnnouncedTracker) and (announced := tracker.motion(now_s)) is not None:
             paths = walk(announced[0], announced[1] * (TIMES_S[: STEPS + 1] + begins_s - now_s))[None]
+            first = 0
         else:
             ranged_s = self._period_s * (math.floor(now_s / self._period_s - TRACK_PHASE) + TRACK_PHASE)
             if (track := tracker.fresh_track(ranged_s if is_ranged else now_s)) is None:
@@ -92,20 +93,16 @@ class PersonLookout:
             if track is not self._track or self._paths is None:
                 self._track, self._paths = track, self._find_paths(track, destinations)
             first = min(max(round((begins_s - track.time_s) / STEP_S), 0), len(TIMES_S) - STEPS - 1)
-            paths = self._paths[:, first : first + STEPS + 1]
+            paths = self._paths
 
         # Describe the likeliest path in the columns of PersonForecast.likely.
         if is_ranged:
             unaware_s = unaware_s + 0.5 * self._period_s
             unsure_m = self._bound_m
-        likely = np.empty((STEPS, 8))
-        likely[:, :2], likely[:, 2:4] = (
-            paths[0, :-1],
-            destinations.geodesics.environment.space.offsets(paths[0, :-1], paths[0, 1:]) / STEP_S,
-        )
-        likely[:, 4:] = body.radius_m + person.radius_m + unsure_m, unaware_s, person.speed_m_s, math.inf
+        touch_m = body.radius_m + person.radius_m + unsure_m
+        likely, moments = describe_paths(paths, first, touch_m, unaware_s, float(person.speed_m_s))
         is_lost = isinstance(tracker, RangedTracker) and not tracker.recorded(now_s)[1]
-        return PersonForecast(paths[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT].copy(), likely, person.radius_m, is_lost)
+        return PersonForecast(moments, likely, person.radius_m, is_lost)
 
     def _find_paths(self, track: ParticleTrack, destinations: GeodesicTable) -> Floats:
         """The paths (PATHS, t, 2) from a new track, the likeliest first."""

@@ -30,12 +30,12 @@ from agents.robot.steering.deference import defers
 from agents.robot.steering.flank import find_flank
 from agents.robot.steering.snapshot import Snapshot
 from agents.robot.steering.stairs import in_mouth_m
-from agents.robot.steering.terms import PERSON_ZONES, PROGRESS_MOMENTS, TERM_NAMES, VERY_NEAR_M, Rollouts, add_up, price
+from agents.robot.steering.terms import PERSON_ZONES, PROGRESS_MOMENTS, TERM_NAMES, VERY_NEAR_M, Rollouts, price
 from planning.arrays import Floats
 from planning.guard import limits
 from planning.guard.body import Body, Dynamics
 from planning.guard.stopping import SPEEDS, STANDS_M_S, track_velocities
-from planning.paths.polyline import length, walk_points
+from planning.paths.polyline import length, walk_evenly
 from planning.segments import NO_CAPSULES
 from planning.steering.rollouts import (
     STEP_S,
@@ -210,7 +210,7 @@ class Pilot:
         self._chance = np.random.default_rng(seed)
         self._courses = CourseKeeper(body)
         self._proposal: _Proposal | None = None
-        self._kept = np.zeros((2, 5))
+        self._kept: list[list[float]] = [[0.0] * 5] * 2
         """The aims of the last wish, and of the last rollout that was driven."""
         self._chosen_s = -math.inf
         self._delay = 0
@@ -271,9 +271,9 @@ class Pilot:
             self._searched = _DUE
             return Options(np.zeros(1), np.zeros(1), np.zeros(1), aims[:, 0], tracks[:, :, :2])
         if snapshot.yielding is not None and (way_back := snapshot.yielding.way_back) is not None:
-            options, wish = back_out(body, snapshot.state, way_back)
+            options, track = back_out(body, snapshot.state, way_back)
             standing = np.outer(options.headings_rad, (1.0, 0.0, 1.0, 0.0, 0.0))
-            self._proposal = _Proposal(standing, wish, course, length(way_back), {}, True)
+            self._proposal = _Proposal(standing, track, course, length(way_back), {}, True)
             self._searched = _DUE
             return options
 
@@ -295,17 +295,18 @@ class Pilot:
         is_settled = goal == self._followed[0]
         rollouts = Rollouts(snapshot, body, course, tracks, crashes, enough_m, haste, turned_rad_s, is_settled)
         costs = price(rollouts, len(self._kept), OPTIONS)
-        totals = add_up(costs.values())
+        totals = costs.sum(axis=0)
         totals[0] -= SETTLED_WISH_BONUS if self._stays and is_settled else KEPT_WISH_BONUS
 
         # Offer the two kept rollouts and the cheapest rollouts.
         rows = np.array(sorted(sorted({0, 1, *totals.argsort()[:OPTIONS].tolist()}), key=totals.item))
-        left_m = max(length(course.path) - float(enough_m[0]) - ESCORT_SLACK_M * bool(task.escorts), 0.0)
-        wished = dict.fromkeys(TERM_NAMES, 0.0) | {name: cost.item(rows[0]) for name, cost in costs.items()}
-        self._proposal = _Proposal(aims[rows], tracks[rows[0]], course, left_m, wished, defers(costs, rows[0]))
+        wish = rows.item(0)
+        tracks = tracks.take(rows, axis=0)
+        left_m = max(course.length_m - enough_m.item(0) - ESCORT_SLACK_M * bool(task.escorts), 0.0)
+        wished = dict(zip(TERM_NAMES, costs[:, wish].tolist(), strict=True))
+        self._proposal = _Proposal(aims.take(rows, axis=0), tracks[0], course, left_m, wished, defers(costs, wish))
 
-        tracks = tracks[rows]
-        speeds_m_s, turnings_rad_s, headings_rad = np.ascontiguousarray(commands[rows].T)
+        speeds_m_s, turnings_rad_s, headings_rad = commands.T.take(rows, axis=1)
         if body.takes == "paths":
             speeds_m_s = np.array([*map(_set_off, tracks, speeds_m_s.tolist(), turnings_rad_s.tolist())])
         return Options(totals[rows], speeds_m_s, turnings_rad_s, headings_rad, tracks[:, :, :2])
@@ -315,7 +316,7 @@ class Pilot:
         assert self._proposal is not None
         aims, wish, course, left_m, costs, holds_back = self._proposal
         drive = command.drive
-        self._kept = aims[[0, command.row]]
+        self._kept = [aims[0].tolist(), aims[command.row].tolist()]
         self._chosen_s = snapshot.time_s
 
         # Remember how the guard has treated the options.
@@ -340,7 +341,7 @@ class Pilot:
         yielding = snapshot.yielding
         waits_for = course.waits_for if clearing is None or not _find_bay(snapshot, self.body) else clearing.who
         manoeuvre = Manoeuvre(
-            intention=None if stays else wish[_DELAYED_STEPS[self._delay], :2],
+            intention=None if stays else wish.take(_DELAYED_STEPS[self._delay], axis=0)[:, :2],
             claim=None if stays or waits else self._claim(snapshot, path, length_m, far_m, first_m_s),
             path=course.path,
             left_m=left_m,
@@ -371,12 +372,13 @@ class Pilot:
             return task.goal, np.full(len(PROGRESS_MOMENTS), 0.5 * (self.body.clear_m - self.body.radius_m))
 
         path, gap_m = followed
-        if self._flanks and not task.behind and math.dist(path[0], path[AIM_MOMENT]) < STAYS_M:
+        first = path.item(0, 0), path.item(0, 1)
+        if self._flanks and not task.behind and math.dist(first, path[AIM_MOMENT].tolist()) < STAYS_M:
             gap_m = BEHIND_TAG_M
 
         # Behind somebody who stays, the goal is fixed.
-        if math.dist(path[0], self._followed[0]) > STAYS_M:
-            self._followed = (float(path[0, 0]), float(path[0, 1])), snapshot.time_s
+        if math.dist(first, self._followed[0]) > STAYS_M:
+            self._followed = first, snapshot.time_s
         if snapshot.time_s > self._followed[1] + STAYS_S:
             return self._followed[0], np.full(len(PROGRESS_MOMENTS), max(gap_m, followed[1] + ESCORT_SLACK_M))
 
@@ -386,18 +388,20 @@ class Pilot:
             flank = find_flank(path, snapshot.position, snapshot.floor.routes.environment)
             path, gap_m = (path, gap_m) if flank is None else (flank, ESCORT_M)
         x, y = path[AIM_MOMENT].tolist()
-        ahead_m = np.sign(PROGRESS_MOMENTS - AIM_MOMENT) * np.hypot(*space.offsets((x, y), path[PROGRESS_MOMENTS]).T)
-        return (x, y), np.maximum(gap_m - ahead_m, 0.0)
+        enough_m = []
+        for moment in PROGRESS_MOMENTS.tolist():
+            apart_m = space.from_above_m((x, y), (path.item(moment, 0), path.item(moment, 1)))
+            enough_m.append(max(gap_m - math.copysign(apart_m, moment - AIM_MOMENT), 0.0))
+        return (x, y), np.array(enough_m)
 
     def _advance_kept(self, snapshot: Snapshot) -> Floats:
         """The kept aims, shifted in time for rollouts that begin now. Column 4 is when an aim's second pair begins."""
-        kept = self._kept.copy()
-        kept[:, 4] -= min(snapshot.time_s - self._chosen_s, 1.0)
-        for aim in kept:
-            if aim[4] <= 0.0:
-                aim[:2] = aim[2:4]
-                aim[4] = 1.0
-        return kept
+        passed_s = min(snapshot.time_s - self._chosen_s, 1.0)
+        kept = []
+        for *pairs, changes_s in self._kept:
+            left_s = changes_s - passed_s
+            kept.append((*pairs, left_s) if left_s > 0.0 else (*pairs[2:], *pairs[2:], 1.0))
+        return np.array(kept)
 
     def _roll_out(self, snapshot: Snapshot, course: Course, aims: Floats) -> tuple[Floats, Floats, Floats]:
         """The tracks, first commands and crashes of the aims, as :func:`planning.steering.rollouts.roll_out`."""
@@ -438,13 +442,15 @@ class Pilot:
 
         wanted_m = min(wanted_m, length_m)
         pieces = min(math.ceil(wanted_m / CLAIM_PITCH_M), 12)
-        return walk_points(path, np.arange(pieces + 1, dtype=np.float64) * (wanted_m / max(pieces, 1)))
+        return walk_evenly(path, wanted_m, pieces)
 
 
 def _begins_at_rest(track: Floats) -> bool:
     """Whether a rollout's track (STEPS + 1, 5) neither drives nor turns in its first steps."""
-    speed_m_s, turning_rad_s = np.abs(track[: SETS_OFF_STEPS + 1, 3:]).max(axis=0)
-    return bool(speed_m_s <= STANDS_M_S and turning_rad_s <= TURNS_RAD_S)
+    motions = track[: SETS_OFF_STEPS + 1, 3:].tolist()
+    return all(
+        abs(speed_m_s) <= STANDS_M_S and abs(turning_rad_s) <= TURNS_RAD_S for speed_m_s, turning_rad_s in motions
+    )
 
 
 def _creep_m_s(body: Body) -> float:
@@ -508,7 +514,7 @@ def _has_to_be_alert(snapshot: Snapshot) -> bool:
     is_at_stairs = scene.flights or scene.pace_m_s < math.inf
     if (task.escorts and not task.behind) or scene.door_slack_m or is_at_stairs or snapshot.yielding:
         return True
-    return any(math.dist(one.likely[0, :2], snapshot.position) < ALERT_M for one in walkers)
+    return any(math.dist(one.position.tolist(), snapshot.position) < ALERT_M for one in walkers)
 
 
 def _find_bay(snapshot: Snapshot, body: SteeredBody) -> Point | None:
@@ -555,11 +561,11 @@ def _standing_bodies(snapshot: Snapshot, body: SteeredBody) -> Floats:
     take it close to the person, and its guard would stop it there.
     """
     is_slow = body.top_m_s < SLOW_M_S
-    discs = [
-        (*mate.intention[0], *mate.intention[0], mate.ground_m + body.ground_m)
-        for mate in snapshot.teammates
-        if mate.stands or (is_slow and np.array_equal(mate.intention[0], mate.intention[2]))
-    ]
+    discs = []
+    for mate in snapshot.teammates:
+        here, _, soon = mate.intention[:3].tolist()
+        if mate.stands or (is_slow and here == soon):
+            discs.append((*here, *here, mate.ground_m + body.ground_m))
 
     for forecast in snapshot.forecasts.values():
         x, y, u, v = forecast.likely[0, :4].tolist()

@@ -58,8 +58,8 @@ class SteeredFloor:
 
     def find_path(self, start: Point | Floats, goal: Point | Floats) -> Floats:
         """The shortest path (m, 2) between the free points nearest to two positions; of length 0 if there is none."""
-        first = self.routes.nearest(start)
-        return self.routes.path(first, self.routes.nearest(goal) if self.routes.joins(start, goal) else first)
+        first = self.routes.nearest_point(start)
+        return self.routes.path(first, self.routes.nearest_point(goal) if self.routes.joins(start, goal) else first)
 
     def as_measured(self, team_links: LinkModel) -> SteeredFloor:
         """A copy of this floor with new ``team_links``, whose measurements also go into the other two link models."""
@@ -90,6 +90,11 @@ class Teammate(NamedTuple):
     """(m, 2): the teammate's path, if this robot's reserved area has long kept it from driving on; else None."""
     is_awaited: bool = False
     """Whether this robot waits for the teammate's reserved area."""
+
+    @property
+    def position(self) -> Point:
+        """Where the teammate wants to be at the first moment."""
+        return self.intention.item(0, 0), self.intention.item(0, 1)
 
 
 class PersonForecast(NamedTuple):

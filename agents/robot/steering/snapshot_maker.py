@@ -75,6 +75,7 @@ class SnapshotMaker:
         self._making_way = MakingWay()
         self._letting_pass = LettingPass()
         self._turns = TakingTurns()
+        self._narrows: tuple[SteeredFloor, SteeredBody, Narrows] | None = None
         self._silent: tuple[Floats, Floats] | None = None
         """The reserved areas of silent robots: as given, and as last unfolded onto the robot's storey or flight."""
 
@@ -109,7 +110,7 @@ class SnapshotMaker:
 
         # Forecast the persons who are near, or whom the robot follows.
         forecasts: dict[str, PersonForecast] = {}
-        narrows = Narrows.of(floor.walls, body, floor.person_m)
+        narrows = self._find_narrows(floor, body)
         within_m = FORECAST_M + _flight_ahead_m(near.unfolding, task)
         if narrows.bars(near.position, 2.0 * LANE_SPARE_M)[0]:
             within_m = max(within_m, COMES_M)
@@ -166,6 +167,12 @@ class SnapshotMaker:
 
         yielding = None if clearing is not None else for_person or for_stranger or for_teammate
         return snapshot if yielding is None else replace(snapshot, yielding=yielding)
+
+    def _find_narrows(self, floor: SteeredFloor, body: SteeredBody) -> Narrows:
+        """The narrows of a floor for a body."""
+        if self._narrows is None or self._narrows[0] is not floor or self._narrows[1] is not body:
+            self._narrows = floor, body, Narrows.of(floor.walls, body, floor.person_m)
+        return self._narrows[2]
 
     def _met(self, unfolding: Unfolding, silent: Floats) -> Floats:
         """The capsules ``silent``, unfolded onto the robot's storey or flight.

@@ -32,16 +32,19 @@ _TIMES_S: Final = MOMENT_S * np.arange(1, MOMENTS + 1)
 
 def expect_intention(mate: Teammate, snapshot: Snapshot, body: SteeredBody) -> Floats:
     """Where a teammate will be at the moments of a rollout, (MOMENTS, 2), if this robot makes room for it."""
-    here = mate.intention[0]
+    here = mate.position
+    apart_m = math.dist(here, snapshot.position)
     needs_m = body.ground_m + mate.ground_m
-    if mate.task is None or mate.task.escorts or math.dist(here, snapshot.position) > needs_m + BEHIND_M:
+    if mate.task is None or mate.task.escorts or apart_m > needs_m + BEHIND_M:
         return mate.intention
 
     path = snapshot.floor.find_path(here, mate.task.goal)
-    wants_place = distance(path, [snapshot.position]) < min(needs_m, math.dist(here, snapshot.position) - 0.5 * needs_m)
-    if wants_place and mate.is_slowed:
-        return np.asarray(walk(path, np.minimum(UNSEEN_M_S * _TIMES_S, length(path))))
+    wants_place = distance(path, [snapshot.position]) < min(needs_m, apart_m - 0.5 * needs_m)
+    if not wants_place:
+        return mate.intention
+    if mate.is_slowed:
+        return walk(path, np.minimum(UNSEEN_M_S * _TIMES_S, length(path)))
 
     ahead_m = np.minimum(PACE_SHARE * body.top_m_s * _TIMES_S, length(path))
     is_held_back = math.dist(here, mate.intention[-1]) < 0.5 * ahead_m[-1]
-    return np.asarray(walk(path, ahead_m)) if is_held_back and wants_place else mate.intention
+    return walk(path, ahead_m) if is_held_back else mate.intention

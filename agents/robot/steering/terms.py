@@ -16,7 +16,8 @@ cost.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from functools import lru_cache, reduce
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -31,16 +32,18 @@ from planning.guard.limits import BACKS_M, CRAWL_M_S
 from planning.guard.outlines import Margin
 from planning.guard.stopping import STANDS_M_S
 from planning.guard.tracks import AWAY
-from planning.paths.polyline import length
+from planning.paths.polyline import find_nearest_point, length
 from planning.segments import find_clear
 from planning.steering.costs import (
     find_entries,
     measure_breaks,
+    measure_crashes,
     measure_depths,
     measure_driving,
     measure_facing,
     measure_nearness,
     measure_off_lane,
+    measure_stops,
     measure_swerving,
     measure_wall_nearness,
     measure_way_left,
@@ -49,7 +52,7 @@ from planning.steering.narrows import WALL_SPARE_M
 from planning.steering.rollouts import BRISK_S, MOMENT_S, MOMENTS, STEP_S
 from planning.steering.routes import Room
 from planning.steering.window import interpolate
-from planning.world.doorways import PASSES_M, is_in_door
+from planning.world.doorways import PASSES_M, Doors, is_in_door
 
 COST_PER_SECOND_LEFT: Final = 2.25
 """Cost of each second that the robot still has to drive."""
@@ -218,6 +221,9 @@ LAGS_M: Final = 6.0
 LINK_TERMS: Final = ("chain", "in_sight", "joined")
 """The names of the terms that :func:`price_links` adds."""
 
+_mouths_of: Final = lru_cache(maxsize=16)(Doors.mouths)
+_lanes_of: Final = lru_cache(maxsize=16)(Doors.lanes)
+
 
 class Rollouts(NamedTuple):
     """The c motions that a robot considers, and all that they are judged by."""
@@ -247,8 +253,10 @@ def progress(rollouts: Rollouts) -> Floats:
         cost = haste * COST_PER_SECOND_LEFT * (left_m - least left_m of all rollouts) / pace_m_s
     """
     left_m = measure_way_left(rollouts.tracks, rollouts.course.ways, PROGRESS_MOMENTS, rollouts.enough_m)
-    left_m[_find_wedged(rollouts, left_m)] += TO_TURN_M
-    return np.asarray(rollouts.haste * COST_PER_SECOND_LEFT / _pace_m_s(rollouts) * (left_m - left_m.min()))
+    for row in _find_wedged(rollouts, left_m):
+        left_m[row] += TO_TURN_M
+    left_m -= left_m[left_m.argmin()]
+    return rollouts.haste * COST_PER_SECOND_LEFT / _pace_m_s(rollouts) * left_m
 
 
 def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
@@ -260,12 +268,12 @@ def _find_wedged(rollouts: Rollouts, left_m: Floats) -> list[int]:
     body = rollouts.body
     course = rollouts.course
     snapshot = rollouts.snapshot
-    if body.outline is None or body.dynamics.reverse_m_s or left_m.min() < TO_TURN_M:
+    if body.outline is None or body.dynamics.reverse_m_s:
         return []
     # Driving on would take a robot that yields deeper into the door.
     if snapshot.yielding is not None or interpolate(*course.clearances, *snapshot.position) >= body.wall_m:
         return []
-    if measure_facing(rollouts.tracks, course.ways, 0)[0] <= FACES_AWAY:
+    if measure_facing(rollouts.tracks[:1], course.ways, 0)[0] <= FACES_AWAY or left_m.min() < TO_TURN_M:
         return []
 
     rows = np.flatnonzero(measure_facing(rollouts.tracks, course.ways, MOMENTS - 1) > FACES_AWAY).tolist()
@@ -281,7 +289,7 @@ def _pace_m_s(rollouts: Rollouts) -> float:
     course = rollouts.course
     if body.takes != "velocities":
         return body.top_m_s
-    stops_m_s = math.sqrt(body.dynamics.brake_m_s2 * length(course.path))
+    stops_m_s = math.sqrt(body.dynamics.brake_m_s2 * course.length_m)
     return min(max(min(stops_m_s, course.paces_m_s.item(0)), CRAWL_M_S), body.top_m_s)
 
 
@@ -344,7 +352,7 @@ def facing(rollouts: Rollouts) -> Floats | None:
 
     if rollouts.snapshot.task.escorts is None:
         is_brisk = body.top_m_s > CRAWL_M_S and body.dynamics.wheel_m_s == math.inf
-        if is_brisk or length(rollouts.course.path) < body.top_m_s * MOMENTS * MOMENT_S:
+        if is_brisk or rollouts.course.length_m < body.top_m_s * MOMENTS * MOMENT_S:
             return None
         quarter_s = 0.5 * math.pi / body.dynamics.turning_rad_s
         turns = measure_facing(rollouts.tracks, rollouts.course.ways, MOMENTS - 1)
@@ -363,16 +371,15 @@ def near_wall(rollouts: Rollouts) -> Floats:
     A robot wants only a little more clearance than its route has. So the cost centres the robot in a door, but does not
     keep it out of the door.
     """
-    speeds_m_s, steps = rollouts.crashes.T
     body = rollouts.body
     course = rollouts.course
 
     wanted_m = min(body.wall_m + WALL_M, course.narrowest_m + 0.5 * WALL_M)
-    if course.inwards[0].any():
+    if np.count_nonzero(course.inwards[0]):
         wanted_m = min(wanted_m, body.wall_m + WALL_SPARE_M)
     lacks = measure_wall_nearness(rollouts.tracks, course.clearances, Room(body.box, Margin(wanted_m)), WALL_M)
     lacks *= body.top_m_s / course.paces_m_s.item(0)  # progress counts more on a slow route
-    return np.asarray(WALL_COST * lacks + speeds_m_s * np.where(steps < SOON_STEPS, CRASH_COST, LATE_CRASH_COST))
+    return WALL_COST * lacks + measure_crashes(rollouts.crashes, SOON_STEPS, CRASH_COST, LATE_CRASH_COST)
 
 
 def off_lane(rollouts: Rollouts) -> Floats | None:
@@ -381,7 +388,7 @@ def off_lane(rollouts: Rollouts) -> Floats | None:
     The term does not apply while a robot turns round. It grows with ``haste`` while a person comes.
     """
     course = rollouts.course
-    if not course.inwards.any():
+    if not np.count_nonzero(course.inwards):
         return None
     may_turn = rollouts.body.outline is not None and length(course.route) > TO_TURN_M
     if may_turn and measure_facing(rollouts.tracks[:1], course.ways, 0)[0] > 1.0:
@@ -415,9 +422,8 @@ def detour(rollouts: Rollouts) -> Floats | None:
             discs.append((*here, min(ground_m + mate.ground_m + 0.02, apart_m - 0.02)))
     if not discs:
         return None
-    return np.where(
-        find_entries(rollouts.tracks, STAYS_STEPS, np.array(discs)), rollouts.haste * THROUGH_TEAMMATE_COST, 0.0
-    )
+    enters = find_entries(rollouts.tracks, STAYS_STEPS, np.array(discs))
+    return np.asarray(rollouts.haste * THROUGH_TEAMMATE_COST * enters, dtype=np.float64)
 
 
 def near_person(rollouts: Rollouts) -> Floats | None:
@@ -448,19 +454,20 @@ def in_doorway(rollouts: Rollouts) -> Floats | None:
         return None
 
     # Find the doors that a person may want to pass, except those that the robot can drive through first.
-    is_wanted = np.zeros(len(doors.middles), np.bool_)
+    wanted = []
     for person in snapshot.forecasts.values():
-        now, soon = person.likely[[0, LEAVES_STEPS], :2].tolist()
-        gains_m = math.dist(soon, snapshot.position) - math.dist(now, snapshot.position)
-        if gains_m < (walks_m := LEAVING_SHARE * person.likely.item(0, 6) * LEAVES_STEPS * STEP_S):
-            away_m = np.hypot(*(doors.middles - now).T)
-            for row in np.flatnonzero(away_m < AT_DOOR_M):
-                may_pass = gains_m > -walks_m and away_m[row] > IN_DOOR_M
-                is_wanted[row] |= not (may_pass and _leads_through(rollouts, doors.middles[row], doors.widths_m[row]))
-    if not is_wanted.any():
+        x, y = person.position.tolist()
+        soon = person.likely[LEAVES_STEPS, :2].tolist()
+        gains_m = math.dist(soon, snapshot.position) - math.dist((x, y), snapshot.position)
+        if gains_m < (walks_m := LEAVING_SHARE * person.top_m_s * LEAVES_STEPS * STEP_S):
+            for row, away_m in doors.near((x, y), AT_DOOR_M).items():
+                may_pass = gains_m > -walks_m and away_m > IN_DOOR_M
+                if not (may_pass and _leads_through(rollouts, row)):
+                    wanted.append(row)
+    if not wanted:
         return None
 
-    lanes = doors.lanes(rollouts.body.radius_m + LANE_ROOM_M)[is_wanted]
+    lanes = _lanes_of(doors, rollouts.body.radius_m + LANE_ROOM_M).take(wanted, axis=0)
     return DOORWAY_COST * measure_depths(rollouts.tracks, lanes, STAYS_MOMENT)
 
 
@@ -471,14 +478,20 @@ def parked_in_door(rollouts: Rollouts) -> Floats | None:
     """
     snapshot = rollouts.snapshot
     doors = rollouts.snapshot.floor.doors
-    if not snapshot.task.escorts or np.ptp(rollouts.enough_m) > 0.0:
+    if not snapshot.task.escorts or _moves_m(rollouts) > 0.0:
         return None
 
-    near = np.flatnonzero(np.hypot(*(doors.middles - snapshot.position).T) < AT_DOOR_M)
-    rows = [row for row in near if not _leads_through(rollouts, doors.middles[row], doors.widths_m[row])]
+    rows = [row for row in doors.near(snapshot.position, AT_DOOR_M) if not _leads_through(rollouts, row)]
     if not rows:
         return None
-    return DOORWAY_COST * measure_depths(rollouts.tracks, doors.mouths(rollouts.body.radius_m)[rows], STAYS_MOMENT)
+    mouths = _mouths_of(doors, rollouts.body.radius_m).take(rows, axis=0)
+    return DOORWAY_COST * measure_depths(rollouts.tracks, mouths, STAYS_MOMENT)
+
+
+def _moves_m(rollouts: Rollouts) -> float:
+    """How far an escort's wanted position moves during a rollout."""
+    enough_m: list[float] = rollouts.enough_m.tolist()
+    return max(enough_m) - min(enough_m)
 
 
 def caught_in_door(rollouts: Rollouts) -> Floats | None:
@@ -501,10 +514,9 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
         return None
 
     # Only a door that is near, and too narrow for robot and person together, counts.
-    away_m = np.hypot(*(doors.middles - snapshot.position).T)
-    if away_m.min(initial=math.inf) > AT_DOOR_M:
+    if not (away_m := doors.near(snapshot.position, AT_DOOR_M)):
         return None
-    row = away_m.argmin()
+    row = min(away_m, key=away_m.__getitem__)
     if doors.widths_m[row] > 2.0 * body.radius_m + PASSES_M:
         return None
 
@@ -513,17 +525,14 @@ def caught_in_door(rollouts: Rollouts) -> Floats | None:
     axis = 1.0j * complex(*doors.across[row])
     axis *= math.copysign(1.0, ((complex(*forecast.likely[0, :2]) - middle) / axis).real)
     person = (forecast.likely[:, :2] @ (1.0, 1.0j) - middle) / axis
-    mouth_m = doors.mouths(body.radius_m).item(row, 4)
-    x, y, headings_rad, speeds_m_s, _ = np.moveaxis(rollouts.tracks[:, :-1], 2, 0)
-    brakes_m = speeds_m_s * (body.period_s + 0.5 * np.abs(speeds_m_s) / body.dynamics.brake_m_s2)
-    stops_m = ((x + 1.0j * y + brakes_m * np.exp(1.0j * headings_rad) - middle) / axis).real
+    mouth_m = _mouths_of(doors, body.radius_m).item(row, 4)
+    stops_m = measure_stops(rollouts.tracks, middle.real, middle.imag, axis.real, axis.imag, body.dynamics)
     if stops_m[0, 0] > 0.5 * mouth_m or abs(person[0].imag) > person[0].real:
         return None
 
-    may_return = np.abs(person) < mouth_m + STOPS_M + LEAVES_DOOR_S * forecast.likely.item(0, 6)
-    return np.asarray(
-        rollouts.haste * CAUGHT_COST * (np.maximum(stops_m - (BACKS_M - mouth_m), 0.0) * may_return).max(axis=1)
-    )
+    may_return = np.abs(person) < mouth_m + STOPS_M + LEAVES_DOOR_S * forecast.top_m_s
+    deepest_m = stops_m[:, may_return].max(axis=1, initial=-math.inf)
+    return np.asarray(rollouts.haste * CAUGHT_COST * np.maximum(deepest_m - (BACKS_M - mouth_m), 0.0))
 
 
 def caught_in_corridor(rollouts: Rollouts) -> Floats | None:
@@ -540,13 +549,13 @@ def caught_in_corridor(rollouts: Rollouts) -> Floats | None:
     forecast = snapshot.forecasts.get(snapshot.task.escorts or "")
     if body.outline is None or forecast is None or forecast.is_lost or snapshot.yielding:
         return None
-    if not snapshot.narrows.bars(rollouts.course.route[::ROUTE_STRIDE], WALL_M).any():
+    if not np.count_nonzero(snapshot.narrows.bars(rollouts.course.route[::ROUTE_STRIDE], WALL_M)):
         return None
     if not snapshot.floor.possible.line_of_sight(snapshot.position, forecast.likely[-1, :2]):
         return None
 
     needs_m = STOPS_M + forecast.top_m_s * (NOTICES_S + math.pi / body.dynamics.turning_rad_s)
-    mouths = snapshot.floor.doors.mouths(body.radius_m)
+    mouths = _mouths_of(snapshot.floor.doors, body.radius_m)
     costs = np.zeros(len(rollouts.tracks))
     for own_step, its_step in CAUGHT_STEPS:
         places = rollouts.tracks[:, own_step, :2].copy()
@@ -570,11 +579,11 @@ def behind_door(rollouts: Rollouts) -> Floats | None:
         return None
 
     is_hidden = any(one.is_lost for one in snapshot.forecasts.values())
-    mouths = snapshot.floor.doors.mouths(body.radius_m)
+    mouths = _mouths_of(snapshot.floor.doors, body.radius_m)
     discs = []
     for mate in (one for one in snapshot.teammates if one.goes_first):
-        x, y = mate.intention[0].tolist()
-        is_slow = math.dist((x, y), mate.intention[-1]) < BACKS_M
+        x, y = mate.position
+        is_slow = math.dist((x, y), mate.intention[-1].tolist()) < BACKS_M
         is_tight = body.outline is not None and (is_slow or mate.is_slowed)
         needs_run_up = is_tight and snapshot.narrows.find_lanes((x, y)).exist[0]
         may_back_out = is_slow and body.outline is not None and is_in_door(snapshot.floor.possible, (x, y))
@@ -584,12 +593,16 @@ def behind_door(rollouts: Rollouts) -> Floats | None:
     return DOORWAY_COST * measure_depths(rollouts.tracks, np.array(discs), STAYS_MOMENT) if discs else None
 
 
-def _leads_through(rollouts: Rollouts, middle: Floats, width_m: float) -> bool:
-    """Whether a robot has to drive through the door with this middle (2,), and well beyond it."""
+def _leads_through(rollouts: Rollouts, row: int) -> bool:
+    """Whether a robot has to drive through the door in this row, and well beyond it."""
     course = rollouts.course
-    away_m = np.hypot(*(course.route - middle).T)
-    beyond_m = length(course.path) - rollouts.enough_m[0] - length(course.route[: away_m.argmin() + 1])
-    return bool(away_m.min() < 0.5 * width_m and beyond_m > THROUGH_M)
+    doors = rollouts.snapshot.floor.doors
+    left_m = course.length_m - rollouts.enough_m.item(0)
+    if left_m <= THROUGH_M:
+        return False
+
+    nearest, away_m = find_nearest_point(course.route, doors.middles.item(row, 0), doors.middles.item(row, 1))
+    return away_m < 0.5 * doors.widths_m.item(row) and left_m - length(course.route[: nearest + 1]) > THROUGH_M
 
 
 def past_person(rollouts: Rollouts) -> Floats | None:
@@ -626,17 +639,18 @@ def _price_nearness(
 
     ``prices`` has the wanted gap, in metres, and the weight of each zone around a person.
     """
-    costs = [
-        measure_nearness(
-            rollouts.tracks,
-            forecast.paths,
-            np.full(len(forecast.paths), rollouts.body.radius_m + forecast.radius_m + room_m),
-            np.full((len(forecast.paths), MOMENTS), weight / len(forecast.paths)),
-        )
-        for forecast in forecasts
-        for room_m, weight in prices
-    ]
-    return add_up(costs) if costs else None
+    costs = []
+    for forecast in forecasts:
+        for room_m, weight in prices:
+            zone = _list_zone(len(forecast.paths), rollouts.body.radius_m + forecast.radius_m + room_m, weight)
+            costs.append(measure_nearness(rollouts.tracks, forecast.paths, *zone))
+    return reduce(np.add, costs) if costs else None
+
+
+@lru_cache(maxsize=64)
+def _list_zone(paths: int, wanted_m: float, weight: float) -> tuple[Floats, Floats]:
+    """The wanted distances (paths,) and the weights (paths, MOMENTS) of one zone around each of a forecast's paths."""
+    return np.full(paths, wanted_m), np.full((paths, MOMENTS), weight / paths)
 
 
 TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
@@ -662,29 +676,25 @@ TERMS: Final[tuple[Callable[[Rollouts], Floats | None], ...]] = (
 TERM_NAMES: Final = (*(term.__name__ for term in TERMS), *LINK_TERMS)
 
 
-def add_up(costs: Iterable[Floats]) -> Floats:
-    """The sum of several arrays of costs (c,), as a new array."""
-    first, *others = costs
-    total = first.copy()
-    for cost in others:
-        total += cost
-    return total
-
-
-def price(rollouts: Rollouts, exact: int, cheapest: int) -> Mapping[str, Floats]:
-    """The costs (c,) of all terms that apply, by name.
+def price(rollouts: Rollouts, exact: int, cheapest: int) -> Floats:
+    """The costs (t, c) of the rollouts, with a row for each of :data:`TERM_NAMES`; zero where a term does not apply.
 
     Lines of sight are slow to compute, so the costs of links come last. They are exact for the first ``exact``
     rollouts. Among the other rollouts, they are exact for the best ones, whose number is ``cheapest``. For the rest
     they may be infinite. A robot that clears a flight of stairs has no costs of links, because it would otherwise wait
     in a bend to keep sight of the person.
     """
-    costs = {term.__name__: cost for term in TERMS if (cost := term(rollouts)) is not None}
+    costs = np.zeros((len(TERM_NAMES), len(rollouts.tracks)))
+    for row, term in enumerate(TERMS):
+        if (cost := term(rollouts)) is not None:
+            costs[row] = cost
     if rollouts.snapshot.task.ignores_links or _is_leaving_flight(rollouts.snapshot):
         return costs
-    so_far = add_up(costs.values())
+
+    so_far = costs.sum(axis=0)
     so_far[:exact] = -np.inf
-    return costs | dict(zip(LINK_TERMS, price_links(rollouts, so_far, cheapest).T, strict=True))
+    costs[len(TERMS) :] = price_links(rollouts, so_far, cheapest).T
+    return costs
 
 
 def _has_to_catch_up(rollouts: Rollouts) -> bool:
@@ -696,7 +706,7 @@ def _has_to_catch_up(rollouts: Rollouts) -> bool:
     floor = rollouts.snapshot.floor
     task = rollouts.snapshot.task
     is_for_ranges = floor.team_links.radio is not None and floor.person_links.radio is None
-    return is_for_ranges and not task.behind and length(rollouts.course.path) > LAGS_M
+    return is_for_ranges and not task.behind and rollouts.course.length_m > LAGS_M
 
 
 def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
@@ -732,9 +742,8 @@ def price_links(rollouts: Rollouts, so_far: Floats, cheapest: int) -> Floats:
         forecasts = {name: one for name, one in forecasts.items() if name != task.escorts}
 
     paths = np.concatenate([np.empty((0, MOMENTS, 2)), *(one.paths for one in forecasts.values())])
-    chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in one.paths])
-    enough_m = rollouts.enough_m.tolist()
-    trusted = TRUSTED_MOMENT if max(enough_m) - min(enough_m) > WALKS_M else MOMENTS
+    chances = np.array([1.0 / len(one.paths) for one in forecasts.values() for _ in range(len(one.paths))])
+    trusted = TRUSTED_MOMENT if _moves_m(rollouts) > WALKS_M else MOMENTS
     return measure_breaks(
         rollouts.tracks,
         so_far,

@@ -8,8 +8,9 @@ import pytest
 import shapely
 
 from planning.environment import Environment
+from planning.guard.body import Dynamics
 from planning.links.link_model import LinkModel
-from planning.steering.costs import FADING, measure_breaks, measure_nearness
+from planning.steering.costs import FADING, measure_breaks, measure_nearness, measure_stops
 from planning.steering.rollouts import MOMENTS, STEPS, STEPS_PER_MOMENT
 
 RING = shapely.box(0, 0, 10, 10) - shapely.box(2, 2, 8, 8)
@@ -43,8 +44,11 @@ def _price_a_moment(team, persons, chances, weights):
 
 
 @pytest.mark.parametrize("seed", range(4))
-def test_breaks_are_those_of_the_graph_of_all_lines_of_sight(seed):
+@pytest.mark.parametrize("stands_from", [MOMENTS - 1, 2])
+def test_breaks_are_those_of_the_graph_of_all_lines_of_sight(seed, stands_from):
     tracks, members, paths, chances, weights = _draw(seed)
+    members[:, stands_from:] = members[:, stands_from, None]
+    paths[0, stands_from:] = paths[0, stands_from]
     costs = measure_breaks(tracks, np.full(6, -np.inf), members, paths, chances, weights, *[LINKS] * 3, 1, MOMENTS)
     for track, found in zip(tracks[:, STEPS_PER_MOMENT::STEPS_PER_MOMENT, :2], costs, strict=True):
         teams = (np.vstack([members[:, k], track[k]]) for k in range(MOMENTS))
@@ -71,3 +75,9 @@ def test_nearness_is_the_weighted_distance_that_lacks():
     expected = (np.maximum(wanted_m[:, None] - apart_m, 0.0) * weights * FADES).sum(axis=(1, 2))
     assert expected.min() > 0.0
     assert measure_nearness(tracks, members, wanted_m, weights) == pytest.approx(expected)
+
+
+def test_a_robot_stops_one_period_and_its_braking_distance_ahead():
+    tracks = np.tile((3.0, 1.0, np.pi / 3, 2.0, 0.0), (1, STEPS + 1, 1))
+    dynamics = Dynamics(2.0, 0.0, 2.0, 4.0, 2.0, 4.0, 0.1)
+    assert measure_stops(tracks, 5.0, 7.0, -1.0, 0.0, dynamics) == pytest.approx(2.0 - 0.5 * (0.2 + 0.5))

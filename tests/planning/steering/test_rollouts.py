@@ -8,10 +8,12 @@ import pytest
 from planning.footprint import Box
 from planning.guard.body import BodyState, Dynamics
 from planning.guard.outlines import Margin
+from planning.plane import PITCH_M
 from planning.steering.rollouts import (
     ALONG_ROUTE,
     STEP_S,
     STEPS,
+    describe_paths,
     roll_out,
     sample_aims,
 )
@@ -62,3 +64,12 @@ def test_a_rollout_slows_behind_a_person_who_stands():
     )
     assert alone == pytest.approx(1.5 * 2.4 - 1.5**2 / (2 * 2.0), abs=0.01)
     assert 0.5 < behind < 2.0 - 0.4
+
+
+def test_a_forecast_keeps_its_speed_across_a_jump_between_layers():
+    steps = np.arange(STEPS + 5)
+    paths = np.column_stack([STEP_S * steps + PITCH_M * (steps > 10), np.ones(len(steps))])[None]
+    likely, at_moments = describe_paths(paths, 2, 0.5, 0.3, 1.4)
+    assert np.array_equal(likely[:, :2], paths[0, 2 : STEPS + 2])
+    assert likely[:, 2:] == pytest.approx(np.tile((1.0, 0.0, 0.5, 0.3, 1.4, math.inf), (STEPS, 1)))
+    assert np.array_equal(at_moments, paths[:, 5 : STEPS + 3 : 3])

@@ -8,7 +8,7 @@ from planning.footprint import Box
 from planning.guard.body import Dynamics
 from planning.guard.outlines import Margin, room_of_box
 from planning.paths.polyline import length, walk
-from planning.steering.routes import KNOT_M, Room, measure_room, pace_route, relax_band
+from planning.steering.routes import KNOT_M, Room, measure_room, pace_route, relax_band, sample_within
 from planning.steering.window import measure_clearances
 
 JACKAL = Dynamics(2.0, 0.0, 2.0, 3.0, 2.0, 4.0, 0.1)
@@ -48,3 +48,10 @@ def test_the_pilot_finds_the_room_that_the_guard_finds_wherever_a_jamb_is_along_
     for x in np.linspace(-0.35, 0.35, 71):
         exact_m = room_of_box(go2.box, 1.0, 0.0, -x, 0.22, -x, 1.0)
         assert measure_room(grid, x, 0.0, 0.0, go2) == pytest.approx(exact_m, abs=0.015)
+
+
+@pytest.mark.parametrize(("length_m", "last_m"), [(0.0, 0.0), (1.1, 1.1), (2.0, 1.5), (9.0, 1.5)])
+def test_a_route_ends_with_its_path_or_before_the_border_of_the_window(length_m, last_m):
+    route, sampled_m = sample_within(np.array([(1.0, 1.0), (1.0, 1.0 + length_m)]), length_m, 0.25, 1.0, 1.0, 2.0)
+    assert sampled_m == last_m
+    assert route[:, 1] - 1.0 == pytest.approx([*np.arange(0.0, last_m, 0.25), last_m])

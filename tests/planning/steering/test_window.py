@@ -7,7 +7,14 @@ import shapely
 from planning.environment import Environment
 from planning.paths.geodesic import GeodesicMap
 from planning.paths.polyline import length, walk
-from planning.steering.window import centre_route, interpolate, look_up_way, measure_clearances, measure_ways
+from planning.steering.window import (
+    centre_route,
+    draw_capsules,
+    interpolate,
+    look_up_way,
+    measure_clearances,
+    measure_ways,
+)
 
 CELL_M = 0.05
 CLEAR_M = 0.25
@@ -64,3 +71,24 @@ def test_a_centred_route_keeps_its_ends_and_clears_the_corner():
     assert shapely.distance(FLOOR.exterior, shapely.points(route)).min() < CLEAR_M + 0.01
     assert shapely.distance(FLOOR.exterior, shapely.points(centred)).min() > 0.38
     assert np.array_equal(centred[[0, -1]], route[[0, -1]])
+
+
+def test_capsules_that_are_drawn_later_count_like_the_first():
+    chance = np.random.default_rng(2)
+    capsules = np.column_stack([chance.uniform(-2.0, 5.0, (8, 4)), chance.uniform(0.0, 0.3, 8)])
+    clearances = measure_clearances(capsules[:3], 0.0, 0.0, 0.1, 30, 0.7)
+    draw_capsules(clearances, 0.0, 0.0, 0.1, capsules[3:], 0.7)
+
+    nodes = shapely.points(0.1 * np.indices((30, 30)).transpose(1, 2, 0))
+    axes = shapely.linestrings(capsules[:, :4].reshape(-1, 2, 2))
+    expected = (shapely.distance(nodes[..., None], axes) - capsules[:, 4]).min(axis=2, initial=0.7)
+    assert clearances == pytest.approx(expected)
+
+
+def test_each_way_solves_the_eikonal_equation_at_its_node():
+    route = _route(_shortest().path((3.0, 1.5), (5.0, 1.5)))
+    ways = measure_ways(_clearances(), 0.1, route, 0.0, CLEAR_M, NO_OBSTACLES)
+    room = ways[10:34, 10:70]  # the room without the goal
+    slopes_x = np.maximum(room[1:-1, 1:-1] - np.minimum(room[:-2, 1:-1], room[2:, 1:-1]), 0.0)
+    slopes_y = np.maximum(room[1:-1, 1:-1] - np.minimum(room[1:-1, :-2], room[1:-1, 2:]), 0.0)
+    assert np.hypot(slopes_x, slopes_y) == pytest.approx(0.1, abs=0.02)

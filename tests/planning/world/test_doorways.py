@@ -11,7 +11,7 @@ from shapely import affinity
 
 from planning.environment import Environment
 from planning.map_files.occupancy_grid import load_occupancy_grid
-from planning.world.doorways import find_doors, is_in_door
+from planning.world.doorways import Doors, find_doors, is_in_door
 from tests.planning.map_files.grids import write_grid
 
 WALLS = [
@@ -53,3 +53,11 @@ def test_two_short_posts_that_face_each_other_are_a_door_frame() -> None:
     posts = [shapely.box(5.0, 0.0, 5.1, 0.2), shapely.box(5.0, 1.1, 5.1, 1.3), shapely.box(8.0, 0.0, 8.1, 0.2)]
     floor = Environment((shapely.box(0.0, 0.0, 12.0, 1.3) - shapely.union_all(posts)).exterior.coords)
     assert is_in_door(floor, (5.05, 0.65)) and not is_in_door(floor, (8.05, 0.75))
+
+
+def test_the_doors_near_a_position_are_those_of_a_search_through_all():
+    chance = np.random.default_rng(0)
+    doors = Doors(chance.uniform(-6.0, 6.0, (40, 2)), np.zeros((40, 2)), np.ones(40), np.ones(40))
+    for x, y in chance.uniform(-7.0, 7.0, (100, 2)).tolist():
+        away_m = enumerate(np.hypot(*(doors.middles - (x, y)).T))
+        assert doors.near((x, y), 2.5) == pytest.approx({row: each_m for row, each_m in away_m if each_m < 2.5})

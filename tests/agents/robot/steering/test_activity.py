@@ -16,6 +16,7 @@ from agents.robot.steering.activity import ActivityWatch
 from agents.robot.steering.commander import Command
 from agents.robot.steering.deference import defers
 from agents.robot.steering.pilot import Manoeuvre
+from agents.robot.steering.terms import TERM_NAMES
 from agents.simulated.bodies.differential import DifferentialDriver
 from agents.simulated.bodies.localisation import Localisation
 from planning.guard.body import Body, Dynamics
@@ -191,4 +192,5 @@ def test_a_robot_that_has_a_reason_to_stand_is_not_stalled():
 
 @pytest.mark.parametrize(("term", "is_reason"), [("chain", True), ("near_person", True), ("near_wall", False)])
 def test_a_robot_defers_to_links_and_persons_but_not_to_walls(term, is_reason):
-    assert defers({"progress": np.array([2.0, 0.0]), term: np.array([0.0, 5.0])}, wish=0) == is_reason
+    costs = {"progress": (2.0, 0.0), term: (0.0, 5.0)}
+    assert defers(np.array([costs.get(name, (0.0, 0.0)) for name in TERM_NAMES]), wish=0) == is_reason

@@ -8,6 +8,7 @@ import numpy as np
 from agents.robot.steering.snapshot import Teammate, standing_at
 from agents.robot.steering.terms import behind_door, in_doorway, near_passer_by, parked_in_door
 from planning.environment import Environment
+from planning.paths.polyline import length
 from planning.steering.narrows import Narrows
 from planning.steering.rollouts import STEPS
 from planning.world.doorways import find_doors
@@ -36,7 +37,7 @@ def test_a_robot_stays_out_of_a_door_at_which_the_person_stands_but_follows_them
         rollouts = rollouts_along_x([0.0, 0.0], floor=floor, forecasts=person, position=(1.25, 5.5))
         rollouts.tracks[:, :, :2] = np.array([(1.25, 5.6), (2.2, 4.6)])[:, None]
         route = np.linspace((1.25, 5.5), (1.25, goal_y), 20)
-        rollouts.course = SimpleNamespace(path=route, route=route)
+        rollouts.course = SimpleNamespace(length_m=length(route), route=route)
         rollouts.enough_m = np.zeros(3)
         return in_doorway(rollouts)
 
@@ -69,7 +70,7 @@ def test_an_escort_does_not_park_at_the_mouth_of_a_door_but_may_drive_through():
     def costs(enough_m):
         rollouts = standing_rollouts([(1.25, 5.6), (1.25, 5.0)], task=SimpleNamespace(escorts="agent"))
         route = np.linspace((1.25, 5.6), (1.25, 9.0), 40)
-        rollouts.course = SimpleNamespace(path=route, route=route)
+        rollouts.course = SimpleNamespace(length_m=length(route), route=route)
         rollouts.enough_m = np.full(3, enough_m)
         return parked_in_door(rollouts)
 
