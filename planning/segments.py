@@ -7,26 +7,34 @@ x and y of the other, and the radius. A disc is a capsule whose ends coincide.
 from __future__ import annotations
 
 import math
-from typing import Final
+from typing import Final, TypeAlias
 
 import numpy as np
 
 from planning.arrays import Bools, Floats
-from planning.kernel import borrowing, kernel
+from planning.kernel import borrowing, callee, kernel
 
 NO_CAPSULES: Final[Floats] = np.empty((0, 5))
 
+Bounds: TypeAlias = tuple[float, float, float, float]
+"""A rectangle along the axes: its least x and y, and its greatest x and y."""
 
-@kernel
-def distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> float:
-    """The distance of the point (x, y) from the segment between a and b."""
+
+@callee
+def offset_from_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> tuple[float, float]:
+    """The vector to the point (x, y) from the nearest point of the segment between a and b."""
     u = bx - ax
     v = by - ay
     x = x - ax
     y = y - ay
     share = min(max((u * x + v * y) / max(u * u + v * v, 1e-18), 0.0), 1.0)
-    x = x - share * u
-    y = y - share * v
+    return x - share * u, y - share * v
+
+
+@kernel
+def distance_to_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> float:
+    """The distance of the point (x, y) from the segment between a and b."""
+    x, y = offset_from_segment(x, y, ax, ay, bx, by)
     return math.sqrt(x * x + y * y)
 
 
@@ -64,6 +72,50 @@ def gaps_to_capsules(ax: float, ay: float, bx: float, by: float, capsules: Float
         gaps[i] = gap_between(ax, ay, bx, by, capsules[i, 0], capsules[i, 1], capsules[i, 2], capsules[i, 3])
         gaps[i] -= capsules[i, 4]
     return gaps
+
+
+@kernel
+def list_capsules_within(x: float, y: float, capsules: Floats, within_m: float) -> Floats:
+    """Those (k, 5) of some capsules (n, 5) that are nearer to a point than a distance, in their order."""
+    near = np.empty((len(capsules), 5))
+    count = 0
+    for i in range(len(capsules)):
+        ax, ay, bx, by, radius_m = capsules[i]
+        if is_beyond_bounds((x, y, x, y), ax, ay, bx, by, within_m + radius_m):
+            continue
+
+        if distance_to_segment(x, y, ax, ay, bx, by) - radius_m < within_m:
+            for column in range(5):
+                near[count, column] = capsules[i, column]
+            count += 1
+    return near[:count]
+
+
+@callee
+def is_beyond_bounds(bounds: Bounds, ax: float, ay: float, bx: float, by: float, by_m: float) -> bool:
+    """Whether the rectangle around the segment from a to b is more than ``by_m`` from another. It takes no root."""
+    left, bottom, right, top = bounds
+    across_m = max(max(min(ax, bx) - right, left - max(ax, bx)), 0.0)
+    along_m = max(max(min(ay, by) - top, bottom - max(ay, by)), 0.0)
+    return across_m * across_m + along_m * along_m > by_m * by_m + 1e-9
+
+
+@kernel
+def list_discs(centres: Floats, radius_m: float) -> Floats:
+    """The capsules (n, 5) of equal discs around some centres (n, 2)."""
+    discs = np.empty((len(centres), 5))
+    for i in range(len(centres)):
+        put_disc(discs, i, centres[i, 0], centres[i, 1], radius_m)
+    return discs
+
+
+@borrowing
+@callee
+def put_disc(capsules: Floats, row: int, x: float, y: float, radius_m: float) -> None:
+    """Write a disc into one row of some capsules (n, 5)."""
+    capsules[row, 0], capsules[row, 1] = x, y
+    capsules[row, 2], capsules[row, 3] = x, y
+    capsules[row, 4] = radius_m
 
 
 @kernel

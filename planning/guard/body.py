@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Literal, NamedTuple
 
 from planning.footprint import Box
@@ -47,7 +48,7 @@ class BodyState(NamedTuple):
     turning_rad_s: float
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class Body:
     """One robot's body. Distances are in metres from the centre that its pose reports."""
 
@@ -78,27 +79,27 @@ class Body:
     """Speed at which the robot may back out blindly, without a view to the rear. It is 0 if the robot has that view, or
     cannot reverse."""
 
-    @property
+    @cached_property
     def most_reverse_m_s(self) -> float:
         """The body's greatest speed in reverse, which includes backing out blindly."""
         return max(self.dynamics.reverse_m_s, self.backs_m_s)
 
-    @property
+    @cached_property
     def box(self) -> Box:
         """The body's outline, or the square around its disc."""
         return self.outline or Box(*[float(self.radius_m)] * 4)
 
-    @property
+    @cached_property
     def top_m_s(self) -> float:
         """The body's greatest speed."""
         return self.dynamics.top_m_s
 
-    @property
+    @cached_property
     def period_s(self) -> float:
         """The control period: the time between two commands."""
         return self.dynamics.period_s
 
-    @property
+    @cached_property
     def obeys_s(self) -> float:
         """Longest time for which the body obeys one command.
 
@@ -106,12 +107,12 @@ class Body:
         """
         return self.lasts_s + self.timeout_s if self.takes == "paths" else max(self.lasts_s, self.timeout_s)
 
-    @property
+    @cached_property
     def unaware_s(self) -> float:
         """Longest time from a command until the body brakes, if no other command follows."""
         return self.late_s + self.obeys_s
 
-    @property
+    @cached_property
     def stands_after_s(self) -> float:
         """Longest time from a command until the body stands, if no other command follows."""
         return self.unaware_s + self.top_m_s / self.dynamics.brake_m_s2

@@ -22,7 +22,8 @@ from planning.guard.body import Body
 from planning.guard.outlines import Margin
 from planning.guard.scene import FlightEntry, Hazard, Scene
 from planning.guard.stopping import StoppingTracks
-from planning.guard.tracks import give_way, keep_clear, stay_within, swing_clear
+from planning.guard.tracks import NO_SPEEDS, give_way, keep_clear, stay_within, swing_clear
+from planning.segments import list_discs
 
 CRAWL_M_S: Final = 0.4
 """The speed of a crawl, which is used in the narrowest doors. Up to this speed, a robot on wheels keeps within 0.05 m
@@ -88,7 +89,7 @@ def odometry(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
 def walls(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot keeps its margin from the walls of the map. In a narrow door, a slower robot may come nearer."""
-    yield Permit(keep_clear(tracks, scene.body.box, scene.walls, _in_door(scene, scene.body.wall_m)))
+    yield Permit(keep_clear(tracks, scene.body.box, scene.walls, _in_door(scene, scene.body.wall_m), NO_SPEEDS))
 
 
 def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
@@ -100,12 +101,11 @@ def scan(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         return
 
     if len(seen.hits):
-        yield Permit(keep_clear(tracks, scene.body.box, seen.hits, Margin(float(scene.motion.astray_m))))
+        yield Permit(keep_clear(tracks, scene.body.box, seen.hits, Margin(float(scene.motion.astray_m)), NO_SPEEDS))
     if len(seen.frames):
-        yield Permit(keep_clear(tracks, scene.body.box, seen.frames, _in_door(scene, 0.0)))
+        yield Permit(keep_clear(tracks, scene.body.box, seen.frames, _in_door(scene, 0.0), NO_SPEEDS))
     if len(seen.fringes):
-        is_clear = keep_clear(tracks, scene.body.box, seen.fringes, Margin(0.0))
-        yield Permit(is_clear | (np.abs(tracks.told_m_s) <= CRAWL_M_S))
+        yield Permit(keep_clear(tracks, scene.body.box, seen.fringes, Margin(0.0), (-CRAWL_M_S, CRAWL_M_S)))
     if seen.has_legs_beside and scene.body.outline is not None:
         yield Permit(_swing_gently(tracks, scene.body.outline.radius_m))
     for hazard in seen.passers_by:
@@ -130,17 +130,17 @@ def unseen(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
 
     for places, crawl_m_s in ((seen.unseen, slow_m_s), (seen.blind, 0.0)):
         if len(places):
-            discs = np.column_stack([places, places, np.zeros(len(places))])
-            is_clear = keep_clear(tracks, scene.body.box, discs, Margin(float(scene.body.radius_m)))
-            backs_out = (tracks.told_m_s < 0.0) & (scene.body.backs_m_s > 0.0)  # backing() judges reversing
-            yield Permit(is_clear | (np.abs(tracks.told_m_s) <= crawl_m_s) | backs_out)
+            back_m_s = math.inf if scene.body.backs_m_s > 0.0 else crawl_m_s  # backing() judges reversing
+            margin = Margin(float(scene.body.radius_m))
+            yield Permit(keep_clear(tracks, scene.body.box, list_discs(places, 0.0), margin, (-back_m_s, crawl_m_s)))
 
 
 def backing(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot without a view to the rear reverses only along the path that it has just driven, to make room."""
-    if not scene.body.backs_m_s or (permitted := tracks.told_m_s >= 0.0).all():
+    if not scene.body.backs_m_s or min(tracks.told_m_s[:, 0].tolist()) >= 0.0:
         return
 
+    permitted = tracks.told_m_s >= 0.0
     track = scene.fresh_track
     here = scene.motion.state[:2]
     passers_by = scene.scan.passers_by if scene.scan else ()

@@ -15,7 +15,7 @@ import numpy as np
 from planning.arrays import Floats
 from planning.guard.body import Body, BodyState, Dynamics, advance
 from planning.guard.scene import Motion
-from planning.kernel import kernel
+from planning.kernel import callee, kernel
 
 SPEEDS: Final = 10
 """Number of speeds at which each command is tried."""
@@ -114,7 +114,7 @@ def list_speeds(speed_m_s: float, wished_m_s: Floats, dynamics: Dynamics, for_s:
     return speeds_m_s
 
 
-@kernel
+@callee
 def turning_at(wished_rad_s: float, fastest_m_s: float, level: int) -> float:
     """The turning rate of a command at a level. A turn on the spot has no speed to lower, so its rate is lowered."""
     return wished_rad_s if fastest_m_s else wished_rad_s * (1.0 - level / SPEEDS)

@@ -16,7 +16,7 @@ from planning.footprint import Box
 from planning.guard.outlines import Margin, margin_at, room_of_box
 from planning.guard.stopping import POINTS, SPEEDS, STANDS_M_S, StoppingTracks
 from planning.kernel import borrowing, callee, kernel
-from planning.segments import distance_to_capsules, distance_to_segment, gap_between
+from planning.segments import Bounds, distance_to_capsules, distance_to_segment, gap_between, is_beyond_bounds
 
 ONTO_M: Final = 0.02
 """Greatest distance by which a robot's disc may stick out of its *reserved area* (the floor that only this robot may
@@ -36,6 +36,9 @@ AWAY: Final = -0.3
 """A robot drives away from a position if cos(a) is below this value. Here a is the angle between the robot's velocity
 and the direction to the position."""
 
+NO_SPEEDS: Final = (math.inf, -math.inf)
+"""An empty interval of speeds."""
+
 
 @kernel
 def stay_within(places: Floats, ground: Floats, radius_m: float) -> Bools:
@@ -54,66 +57,86 @@ def stay_within(places: Floats, ground: Floats, radius_m: float) -> Bools:
 
 
 @kernel
-def keep_clear(tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Margin) -> Bools:
+def keep_clear(
+    tracks: StoppingTracks, box: Box, obstacles: Floats, margin: Margin, exempt_m_s: tuple[float, float]
+) -> Bools:
     """On which tracks a body keeps a margin from the capsules ``obstacles`` (o, 5).
 
-    A body that is already too near may get no nearer. The body is its box on tracks that have headings, and its disc on
-    other tracks. A box that is too near in a door turns on the spot only slowly, because an error of a few centimetres
-    decides whether a corner swings away from the jamb.
+    The body is its box on tracks that have headings, and its disc on other tracks. A track is always permitted if its
+    commanded speed lies in the closed interval ``exempt_m_s``.
     """
-    places = tracks.places
-    speeds_m_s = tracks.speeds_m_s
-    headings_rad = tracks.headings_rad
-    permitted = np.ones(places.shape[:2], np.bool_)
+    permitted = np.ones(tracks.told_m_s.shape, np.bool_)
+    for i in range(len(permitted)):
+        # The tracks of one command lie close together, so most obstacles are far from all of them.
+        bounds = _bound(tracks.places[i])
+        for o in range(len(obstacles)):
+            ax, ay, bx, by, radius_m = obstacles[o]
+            if is_beyond_bounds(bounds, ax, ay, bx, by, radius_m + margin.full_m):
+                continue
 
-    # Bound how far the tracks reach, so that distant obstacles can be skipped.
-    x = places[0, 0, 0, 0]
-    y = places[0, 0, 0, 1]
-    reach_m = 0.0
-    for i in range(len(places)):
-        for k in range(SPEEDS):
-            for point in range(POINTS):
-                reach_m = max(reach_m, abs(places[i, k, point, 0] - x) + abs(places[i, k, point, 1] - y))
-
-    for o in range(len(obstacles)):
-        ax = obstacles[o, 0]
-        ay = obstacles[o, 1]
-        bx = obstacles[o, 2]
-        by = obstacles[o, 3]
-        needed_m = obstacles[o, 4] + margin.full_m
-        at_start_m = distance_to_segment(x, y, ax, ay, bx, by)
-
-        for i in range(len(places) if at_start_m < needed_m + reach_m else 0):
             for k in range(SPEEDS):
-                track = places[i, k]
-                for point in range(1, POINTS if permitted[i, k] else 0):
-                    px = track[point - 1, 0]
-                    py = track[point - 1, 1]
-                    qx = track[point, 0]
-                    qy = track[point, 1]
-                    if distance_to_segment(qx, qy, ax, ay, bx, by) > needed_m + abs(qx - px) + abs(qy - py):
-                        continue
-
-                    # The step from p to q is fine if the disc keeps the margin, because the disc encloses the box.
-                    least_m = obstacles[o, 4] + margin_at(margin, speeds_m_s[i, k, point])
-                    gap_m = gap_between(px, py, qx, qy, ax, ay, bx, by)
-                    if gap_m >= least_m:
-                        continue
-
-                    # Otherwise the step has to keep the margin with the box, or must not lose any room.
-                    if len(headings_rad):
-                        turn_rad = headings_rad[i, k, point - 1], headings_rad[i, k, point]
-                        before_m, gap_m = _sweep(box, qx - px, qy - py, turn_rad, ax - px, ay - py, bx - px, by - py)
-                        most_rad = EDGES_RAD_S * (tracks.times_s[i, k, point] - tracks.times_s[i, k, point - 1])
-                        spins = tracks.told_m_s[i, 0] == 0.0 and abs(turn_rad[1] - turn_rad[0]) > most_rad
-                        if spins and margin.slack_m > 0.0:
-                            before_m = math.inf
-                    else:
-                        before_m = min(at_start_m, distance_to_segment(px, py, ax, ay, bx, by))
-                    if gap_m < min(least_m, before_m) - 1e-9:
-                        permitted[i, k] = False
-                        break
+                if permitted[i, k] and not exempt_m_s[0] <= tracks.told_m_s[i, k] <= exempt_m_s[1]:
+                    permitted[i, k] = _passes(tracks, i, k, box, obstacles[o], margin)
     return permitted
+
+
+@borrowing
+@callee
+def _bound(places: Floats) -> Bounds:
+    """The rectangle around the tracks (SPEEDS, POINTS, 2) of one command."""
+    left = bottom = math.inf
+    right = top = -math.inf
+    for k in range(SPEEDS):
+        for point in range(POINTS):
+            left = min(left, places[k, point, 0])
+            right = max(right, places[k, point, 0])
+            bottom = min(bottom, places[k, point, 1])
+            top = max(top, places[k, point, 1])
+    return left, bottom, right, top
+
+
+@borrowing
+@callee
+def _passes(tracks: StoppingTracks, i: int, k: int, box: Box, obstacle: Floats, margin: Margin) -> bool:
+    """Whether a body on the track (i, k) keeps a margin from one capsule (5,).
+
+    A body that is already too near may get no nearer. A box that is too near in a door turns on the spot only slowly,
+    because an error of a few centimetres decides whether a corner swings away from the jamb.
+    """
+    track = tracks.places[i, k]
+    headings_rad = tracks.headings_rad
+    ax, ay, bx, by, radius_m = obstacle
+
+    for point in range(1, POINTS):
+        px = track[point - 1, 0]
+        py = track[point - 1, 1]
+        qx = track[point, 0]
+        qy = track[point, 1]
+        turn_rad = (headings_rad[i, k, point - 1], headings_rad[i, k, point]) if len(headings_rad) else (0.0, 0.0)
+        if px == qx and py == qy and turn_rad[0] == turn_rad[1]:  # a body at rest loses no room
+            continue
+        if distance_to_segment(qx, qy, ax, ay, bx, by) > radius_m + margin.full_m + abs(qx - px) + abs(qy - py):
+            continue
+
+        # The step from p to q is fine if the disc keeps the margin, because the disc encloses the box.
+        least_m = radius_m + margin_at(margin, tracks.speeds_m_s[i, k, point])
+        gap_m = gap_between(px, py, qx, qy, ax, ay, bx, by)
+        if gap_m >= least_m:
+            continue
+
+        # Otherwise the step has to keep the margin with the box, or must not lose any room.
+        if len(headings_rad):
+            before_m, gap_m = _sweep(box, qx - px, qy - py, turn_rad, ax - px, ay - py, bx - px, by - py)
+            most_rad = EDGES_RAD_S * (tracks.times_s[i, k, point] - tracks.times_s[i, k, point - 1])
+            spins = tracks.told_m_s[i, 0] == 0.0 and abs(turn_rad[1] - turn_rad[0]) > most_rad
+            if spins and margin.slack_m > 0.0:
+                before_m = math.inf
+        else:
+            at_start_m = distance_to_segment(track[0, 0], track[0, 1], ax, ay, bx, by)
+            before_m = min(at_start_m, distance_to_segment(px, py, ax, ay, bx, by))
+        if gap_m < min(least_m, before_m) - 1e-9:
+            return False
+    return True
 
 
 @borrowing

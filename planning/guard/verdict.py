@@ -22,7 +22,7 @@ from planning.guard.stopping import (
     track_velocities,
     turning_at,
 )
-from planning.kernel import kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.segments import distance_to_capsules
 
 SAMPLE_M: Final = 0.05
@@ -36,25 +36,20 @@ class Verdict(NamedTuple):
     """(n,): the permitted speeds; 0 for a command that is refused."""
     turnings_rad_s: Floats
     """(n,): the permitted turning rates; 0 for a command that is refused."""
-    for_s: float
-    """For how long the driver may obey."""
     levels: Ints
     """(n,): the index of each permitted speed among the tried speeds; :data:`SPEEDS` for a command that is refused."""
+    slowed_m_s: Floats
+    """(n,): by how much the limits slow each command."""
+    for_s: float
+    """For how long the driver may obey."""
     tracks: StoppingTracks
     permits: list[tuple[str, limits.Permit]]
     """The answers of the limits, each with the name of its limit."""
 
     def track_of(self, row: int) -> Floats | None:
         """The points (p, 2) of a permitted command's stopping tracks from the robot on, metres; None if refused."""
-        if self.levels[row] == SPEEDS:
-            return None
-        points = self.tracks.places[row :: len(self.levels), self.levels[row]].reshape(-1, 2)
-        return points.copy() if len(points) == POINTS else points[np.hypot(*(points - points[0]).T).argsort()]
-
-    @property
-    def slowed_m_s(self) -> Floats:
-        """By how much (n,) the limits slow each command."""
-        return np.asarray(np.abs(self.tracks.told_m_s[: len(self.levels), 0] - self.speeds_m_s))
+        level = self.levels.item(row)
+        return None if level == SPEEDS else _merge_tracks(self.tracks.places, row, len(self.levels), level)
 
     def limit_of(self, row: int) -> tuple[str, Hazard | FlightEntry | None]:
         """The name of the limit that slows a command most, and its cause. The name is empty if no limit slows it."""
@@ -100,22 +95,17 @@ def judge(scene: Scene, commands: Commands) -> Verdict:
         paths[:, 0] = scene.motion.state[:2]
         tracks = track_paths(body, scene.motion, wished_m_s * is_sound, paths)
 
-    # A speed is permitted if all limits permit it, for every time at which the command may end.
     permits = [(limit.__name__, permit) for limit in limits.LIMITS for permit in limit(scene, tracks)]
-    permitted = np.ones(tracks.told_m_s.shape, np.bool_)
-    may_move = True
-    for _, permit in permits:
-        may_move &= permit.speeds is not None
-        permitted &= False if permit.speeds is None else permit.speeds
-    permitted = np.asarray(permitted.reshape(-1, len(wished_m_s), SPEEDS).all(axis=0))
-
-    levels, speeds_m_s = find_fastest(permitted, tracks.told_m_s, tracks.speeds_m_s, may_move and body.outline is None)
-    if body.outline is not None:
-        turnings_rad_s = np.array(
-            [*map(turning_at, turnings_rad_s.tolist(), tracks.told_m_s[:, 0].tolist(), levels.tolist())]
-        )
-    for_s = min(body.lasts_s, max(scene.lease_s, 0.0))
-    return Verdict(speeds_m_s, turnings_rad_s * (levels < SPEEDS), for_s, levels, tracks, permits)
+    answers = [permit.speeds for _, permit in permits if permit.speeds is not None]
+    fastest = _find_fastest(
+        np.array(answers, np.bool_).reshape(len(answers), *tracks.told_m_s.shape),
+        tracks.told_m_s,
+        tracks.speeds_m_s,
+        turnings_rad_s,
+        len(answers) == len(permits),
+        body.outline is not None,
+    )
+    return Verdict(*fastest, min(body.lasts_s, max(scene.lease_s, 0.0)), tracks, permits)
 
 
 def turning_s(scene: Scene) -> float:
@@ -176,19 +166,70 @@ def bound_commands(
 
 
 @kernel
-def find_fastest(permitted: Bools, told_m_s: Floats, speeds_m_s: Floats, may_turn: bool) -> tuple[Ints, Floats]:
-    """For each of n commands, the index of its first permitted speed, and that speed; ``SPEEDS`` and 0 if it has none.
+def _find_fastest(
+    answers: Bools, told_m_s: Floats, speeds_m_s: Floats, wished_rad_s: Floats, may_move: bool, has_corners: bool
+) -> tuple[Floats, Floats, Ints, Floats]:
+    """The first four fields of a :class:`Verdict`, for the first speed of each of n commands that is permitted.
 
-    With ``may_turn``, a track is also permitted if the body stays on the spot for the whole track.
+    Args:
+        answers: (a, t, SPEEDS): which tracks each answer of the limits permits.
+        told_m_s: (t, SPEEDS): as in :class:`StoppingTracks`.
+        speeds_m_s: (t, SPEEDS, POINTS): likewise.
+        wished_rad_s: (n,): the requested turning rates.
+        may_move: False if a limit forbids all motion.
+        has_corners: False for a disc, which is also permitted any track on which it stays on the spot.
     """
-    levels = np.full(len(permitted), SPEEDS)
-    allowed_m_s = np.zeros(len(permitted))
-    for i in range(len(permitted)):
-        for k in range(SPEEDS):
-            stands = may_turn and told_m_s[i, k] == 0.0
+    commands = len(wished_rad_s)
+    allowed_m_s = np.zeros(commands)
+    allowed_rad_s = np.zeros(commands)
+    levels = np.empty(commands, np.int64)
+    slowed_m_s = np.empty(commands)
+
+    for i in range(commands):
+        levels[i] = SPEEDS
+        for k in range(SPEEDS if may_move else 0):
+            stands = not has_corners and told_m_s[i, k] == 0.0
             for point in range(POINTS if stands else 0):
                 stands &= speeds_m_s[i, k, point] <= STANDS_M_S
-            if permitted[i, k] or stands:
-                levels[i], allowed_m_s[i] = k, told_m_s[i, k]
+
+            if stands or _is_permitted(answers, i, commands, k):
+                levels[i] = k
+                allowed_m_s[i] = told_m_s[i, k]
+                allowed_rad_s[i] = turning_at(wished_rad_s[i], told_m_s[i, 0], k if has_corners else 0)
                 break
-    return levels, allowed_m_s
+        slowed_m_s[i] = abs(told_m_s[i, 0] - allowed_m_s[i])
+    return allowed_m_s, allowed_rad_s, levels, slowed_m_s
+
+
+@borrowing
+@callee
+def _is_permitted(answers: Bools, command: int, commands: int, level: int) -> bool:
+    """Whether all answers (a, t, SPEEDS) permit one speed of a command, for every time at which the command may end."""
+    is_permitted = True
+    for answer in range(len(answers)):
+        for row in range(command, answers.shape[1], commands):
+            is_permitted &= answers[answer, row, level]
+    return is_permitted
+
+
+@kernel
+def _merge_tracks(places: Floats, command: int, commands: int, level: int) -> Floats:
+    """The points (p, 2) of a command's tracks at one speed. Several tracks are merged by distance from their start."""
+    endings = len(places) // commands
+    points = np.empty((endings * POINTS, 2))
+    away_m = np.empty(endings * POINTS)
+    start_x, start_y = places[command, level, 0]
+
+    for new in range(len(points)):
+        x, y = places[command + new // POINTS * commands, level, new % POINTS]
+        new_m = math.hypot(x - start_x, y - start_y)
+
+        # Move the farther points back by one row.
+        row = new
+        while endings > 1 and row > 0 and away_m[row - 1] > new_m:
+            points[row, 0], points[row, 1] = points[row - 1]
+            away_m[row] = away_m[row - 1]
+            row -= 1
+        points[row, 0], points[row, 1] = x, y
+        away_m[row] = new_m
+    return points

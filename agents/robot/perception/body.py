@@ -43,7 +43,7 @@ CORNERING_SHARE: Final = 0.6
 deceleration."""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class SteeredBody(Body):
     """A body with extra values for the local planner and the scanner. Distances are metres from its centre."""
 

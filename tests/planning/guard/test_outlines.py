@@ -11,7 +11,7 @@ from planning.guard.body import BodyState
 from planning.guard.outlines import HEADING_ERROR_RAD, Margin
 from planning.guard.scene import Motion, ScanScene
 from planning.guard.stopping import track_velocities
-from planning.guard.tracks import keep_clear
+from planning.guard.tracks import NO_SPEEDS, keep_clear
 from planning.guard.verdict import turning_s
 from tests.planning.guard.scenes import BODY, hazard_at, permitted, scene_of
 
@@ -35,7 +35,7 @@ def test_permitted_tracks_keep_the_margin_and_refused_ones_come_near_it():
         outlines = shapely.polygons(np.stack([corners.real, corners.imag], axis=-1))
         gaps_m = shapely.distance(outlines, shapely.MultiPoint(ends).convex_hull)
         if gaps_m[0, 0, 0] > 0.1:
-            is_clear = keep_clear(tracks, LONG.box, np.append(ends, 0.0)[None], Margin(LONG.wall_m))
+            is_clear = keep_clear(tracks, LONG.box, np.append(ends, 0.0)[None], Margin(LONG.wall_m), NO_SPEEDS)
             kept += [*gaps_m.min(axis=2)[is_clear]]
             refused += [*gaps_m.min(axis=2)[~is_clear]]
     assert min(len(kept), len(refused)) > 100

@@ -14,7 +14,7 @@ from planning.guard.limits import yield_to
 from planning.guard.outlines import Margin
 from planning.guard.scene import Motion
 from planning.guard.stopping import POINTS, SPEEDS, StoppingTracks, list_speeds, stop_along, track_velocities
-from planning.guard.tracks import ONTO_M, PERSON_M_S2, approach_m, keep_clear, stay_within
+from planning.guard.tracks import NO_SPEEDS, ONTO_M, PERSON_M_S2, approach_m, keep_clear, stay_within
 from tests.planning.guard.scenes import BODY, hazard_at
 
 STRAIGHT = np.array([[(0.0, 0.0), (9.0, 0.0)]])
@@ -101,7 +101,7 @@ def test_the_limits_of_ground_and_obstacles_agree_with_shapely():
         within = stay_within(tracks.places, capsule, 0.1)
         beside_m = np.clip(gaps_m[..., 0] + 0.1, 0.0, ONTO_M)
         assert np.array_equal(within, (gaps_m[..., 1:].max(axis=2) <= beside_m - 0.1) & (gaps_m[..., -1] <= -0.1))
-        clear = keep_clear(tracks, BODY.box, capsule, Margin(0.0))
+        clear = keep_clear(tracks, BODY.box, capsule, Margin(0.0), NO_SPEEDS)
         least_m = shapely.distance(axis, shapely.linestrings(tracks.places)) - capsule[0, 4]
         assert np.array_equal(clear, least_m >= np.minimum(gaps_m[..., 0], 0.0) - 1e-9)
         answers |= {*zip(within.flat, clear.flat, strict=True)}
@@ -111,7 +111,7 @@ def test_the_limits_of_ground_and_obstacles_agree_with_shapely():
 def test_a_long_step_of_a_track_does_not_pass_over_a_thin_post():
     tracks = along(STRAIGHT, np.full((1, SPEEDS), 2.0), 2.0, brake_m_s2=0.3)
     x_m = tracks.places[0, 0, 1:3, 0].mean()
-    assert not keep_clear(tracks, BODY.box, np.array([(x_m, 0.1, x_m, 0.1, 0.2)]), Margin(0.0)).any()
+    assert not keep_clear(tracks, BODY.box, np.array([(x_m, 0.1, x_m, 0.1, 0.2)]), Margin(0.0), NO_SPEEDS).any()
 
 
 def test_a_long_step_of_a_track_does_not_pass_over_a_person():
@@ -128,8 +128,8 @@ def test_the_slack_shrinks_with_the_speed():
     wall = np.array([[0.2, 0.4, 9.0, 0.4, 0.0]])
     speeds = np.linspace(1.0, 0.1, SPEEDS)[None]
     tracks = along(STRAIGHT, speeds, obeys_s=0.3)
-    assert np.array_equal(keep_clear(tracks, BODY.box, wall, Margin(0.44, 0.05, 0.45, 1.45)), speeds <= 0.65)
-    assert not keep_clear(tracks, BODY.box, wall, Margin(0.44, 0.03, 0.45, 1.45))[0, :7].any()
+    assert np.array_equal(keep_clear(tracks, BODY.box, wall, Margin(0.44, 0.05, 0.45, 1.45), NO_SPEEDS), speeds <= 0.65)
+    assert not keep_clear(tracks, BODY.box, wall, Margin(0.44, 0.03, 0.45, 1.45), NO_SPEEDS)[0, :7].any()
 
 
 @pytest.mark.parametrize("away_m_s", [-1.3, -0.4, 0.0, 0.7, 1.3])
