@@ -269,11 +269,11 @@ def stop_in_time() -> None:
         persons=[scene.Hazard(None, np.ones((1, 2)), ones, ones, 0.0, 1.0)],
     )
 
-    verdict.judge(around, scene.Commands(ones, ones))
+    verdict.judge(around, scene.Commands(ones, ones)).track_of(0)
     verdict.judge(around, scene.Commands(ones, ones, POINTS[None].copy()))
     body.next_speed(0.0, 1.0, 3.0, 3.0, 0.1)
     find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)
-    measure_walks(np.ones((2, 2)), np.ones((2, 2)), 3.0, list_corners(_rooms()), _rooms().triangles)
+    measure_walks(np.ones((2, 2)), np.ones((2, 2, 2)), 3.0, list_corners(_rooms()), _rooms().triangles)
 
     segments.distance_to_capsules(0.0, 0.0, capsules)
     segments.gaps_to_capsules(0.0, 0.0, 1.0, 0.0, capsules)
@@ -434,6 +434,27 @@ def map_scans() -> None:
     moved_hits.group(points, 0.1)
 
 
+def read_scans() -> None:
+    """Measure a door in a scan, and list the discs around the scan's hits."""
+    from planning.local_grid import door_openings, obstacle_discs
+    from planning.segments import list_discs
+
+    walls = list_discs(POINTS, 0.0)
+    is_set = np.ones(len(POINTS), np.bool_)
+    door_openings.find_doorway(walls, (0.0, 0.0), 0.5, 1.0)
+    door = door_openings.DoorOpening((0.0, 0.0), (1.0, 0.0), 1.0)
+    door_openings.measure_jambs(door, POINTS, is_set)
+    door_openings.move_jambs(door, walls, 0.0)
+    door_openings.find_leaf(door, POINTS)
+
+    things = np.ones((len(POINTS), 3))
+    radii = obstacle_discs.Radii(0.1, 0.1, 0.1, 0.1)
+    obstacle_discs.find_shallow(POINTS, is_set, walls, (0.0, 0.0, 1.0), 0.1)
+    obstacle_discs.find_leg_runs(POINTS, np.arange(len(POINTS)), 1, 0.0, 0.0)
+    obstacle_discs.list_guard_discs(POINTS, is_set, POINTS, things, is_set, is_set, 0.0, (0.0, 0.0, 1.0), radii)
+    obstacle_discs.list_pilot_discs(POINTS, things, is_set, is_set, 0.1, 0.1, 0.1)
+
+
 def search_places() -> None:
     """Update a search map."""
     from planning.environment.places_in_view import sort_places
@@ -496,7 +517,7 @@ PARTS: Final = {
     # for a team that follows a crew
     "crews": (join_terminals,),
     # for a team with scanners
-    "scans": (map_scans,),
+    "scans": (map_scans, read_scans),
     # for a team in a building with storeys
     "storeys": (cross_layers,),
     # for a world whose radio is traced

@@ -55,6 +55,13 @@ def measure_likely_m(
     if sample.is_unfolded:  # the walls of other levels are not known here
         walks_m = np.linalg.norm(sample.places[:, None] - corners, axis=2)
     else:
-        walks_m = np.array([near.walks_m(corners, place[None], reach_m) for place in sample.places])
-    nearest_m, median_m = np.quantile(walks_m, (NEAREST_SHARE, 0.5), axis=0)
-    return np.where(median_m >= reach_m, nearest_m, 0.0)
+        walks_m = near.walks_from_each_m(corners, sample.places, reach_m)
+    walks_m.sort(axis=0)
+    return np.where(_read_quantile(walks_m, 0.5) >= reach_m, _read_quantile(walks_m, NEAREST_SHARE), 0.0)
+
+
+def _read_quantile(ascending: Floats, share: float) -> Floats:
+    """A quantile (c,) of each sorted column of an array (n, c). ``np.quantile`` takes ten times as long."""
+    row, rest = divmod(share * (len(ascending) - 1), 1.0)
+    below = ascending[int(row)]
+    return np.asarray(below + rest * (ascending[int(row) + 1] - below) if rest else below)

@@ -27,6 +27,7 @@ from agents.robot.perception.body import WALKS_M_S
 from planning.arrays import Bools, Floats, Ints
 from planning.local_grid.cells import GONE_S, STAYS_S
 from planning.local_grid.grid import Cells
+from planning.local_grid.obstacle_discs import find_leg_runs
 from planning.mapping.moved_hits import find_near, group
 from planning.segments import find_clear
 from protocol.messages import Point
@@ -69,12 +70,6 @@ JOINED_M = 0.12
 
 SMEAR_M = 0.25
 """Noise and motion during a sweep make a body seem this much wider."""
-
-ANKLE_M = 0.05
-"""Least width of a leg."""
-
-STANCE_M = 0.5
-"""Greatest width of two legs that stand side by side."""
 
 
 class TeamBodies(NamedTuple):
@@ -305,14 +300,10 @@ def find_legs(hits: Floats, others: Floats, origin: Point) -> Bools:
 
     ``others`` (o, 2) are further hits of the same scan. They count towards the width of a run, but get no result.
     """
-    points = np.vstack([hits, others])
-    is_leg = np.zeros(len(points), np.bool_)
-    for rows in split(points, JOINED_M, slice(len(hits))) if len(hits) else ():
-        if width_m(points[rows]) <= STANCE_M:
-            arms = (points[rows] - origin) @ (1.0, 1.0j)
-            # Noise spreads the hits on a thin pole along the rays, but not across them.
-            is_leg[rows] = np.ptp((arms * arms[0].conjugate()).imag) >= ANKLE_M * abs(arms[0])
-    return is_leg[: len(hits)]
+    if not len(hits):
+        return np.zeros(0, np.bool_)
+    points = np.concatenate([hits, others])
+    return find_leg_runs(points, group(points, JOINED_M), len(hits), *origin)
 
 
 def split(hits: Floats, gap_m: float, wanted: Bools | slice = slice(None)) -> list[Ints]:

@@ -43,8 +43,9 @@ from planning.guard.body import Body
 from planning.guard.limits import SILENT_S
 from planning.guard.scene import NOWHERE, Hazard, ScanScene
 from planning.local_grid.blank_rays import LEG_M, sample_gaps
+from planning.local_grid.obstacle_discs import Radii, find_shallow, list_guard_discs, list_pilot_discs
 from planning.mapping.moved_hits import find_near
-from planning.segments import NO_CAPSULES, find_clear, gaps_to_capsules
+from planning.segments import NO_CAPSULES
 from planning.space import Space
 from protocol.messages import Point
 
@@ -63,9 +64,6 @@ BLIND_RAD: Final = 0.6
 
 SHALLOW_M = 0.05
 """Hits that are this far from a wall may lie on an obstacle along that wall. The wall's margin covers nearer hits."""
-
-SHALLOW_HITS = 5
-"""An obstacle stands along a wall if most of this many hits in a row are :data:`SHALLOW_M` from the wall."""
 
 NOISE_SIGMAS: Final = 6.0
 """Two poses of a robot that stands differ by at most this many standard deviations of their noise."""
@@ -192,25 +190,25 @@ class ScanView(ScanMemory):
         return reading
 
     def _read_sweep(self, sweep: Sweep, walls: Floats, body: SteeredBody) -> ScanReading:
-        walls, slack_m, plug = self._door.look(walls, sweep.origin, sweep.hits[~sweep.known], body)
+        walls, slack_m, plug = self._door.look(walls, sweep.origin, sweep.hits, sweep.known, body)
+        x, y = sweep.origin
+        reach_m = _reach_m(body)
+        radii = _choose_radii(body)
 
         # Obstacles: unmapped hits, fixtures along walls, a door's leaf, and possible legs.
-        things = sweep.things[:, :2]
-        is_leaf = self._door.find_leaf(sweep.things[:, :2])
-        fringes = _list_discs(sweep, things, np.full(len(things), _fringe_m(body)), body)
-        fixtures = np.vstack([_find_shallow(sweep, walls, body), things[is_leaf]])
-        frames = _list_discs(sweep, fixtures, np.full(len(fixtures), _thing_m(body)), body)
-        hits = _list_obstacles(sweep, body)
-        hits = np.vstack([hits[~find_near(hits[:, :2].copy(), things[is_leaf], 1e-6)] if is_leaf.any() else hits, plug])
-        is_leg = find_legs(things, sweep.loose, sweep.origin) & ~is_leaf
-        hits = np.vstack([hits, _list_discs(sweep, things[is_leg], np.full(is_leg.sum(), _leg_m(body)), body)])
-        wider_m = np.where(is_leg[~is_leaf], _leg_m(body) - _thing_m(body), 0.0)
-        things = _list_for_pilot(things[~is_leaf], wider_m, fixtures, slack_m)
+        shallow = find_shallow(sweep.hits, sweep.mapped, walls, (x, y, reach_m + body.wall_m), SHALLOW_M)
+        is_leaf = self._door.find_leaf(sweep.things)
+        is_leg = find_legs(sweep.things[:, :2], sweep.loose, sweep.origin)
+        hits, frames, fringes = list_guard_discs(
+            sweep.hits, sweep.mapped, shallow, sweep.things, is_leaf, is_leg, sweep.time_s, (x, y, reach_m), radii
+        )
+        hits = np.concatenate([hits, plug]) if len(plug) else hits
+        things = _list_for_pilot(shallow, sweep.things, is_leaf, is_leg, radii, slack_m)
 
         # Floor that the scanner does not show.
-        gaps = sample_gaps(sweep.origin, sweep.telling_rad, body.wall_m, _reach_m(body) + body.radius_m)
-        gaps = np.vstack([gaps, self.near_zone.unknown])
-        unseen = gaps[self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S]
+        gaps = sample_gaps(sweep.origin, sweep.telling_rad, body.wall_m, reach_m + body.radius_m)
+        gaps = np.concatenate([gaps, self.near_zone.unknown])
+        unseen = gaps.compress(self.grid.read(gaps, sweep.time_s).free_s < sweep.time_s - RECENT_S, axis=0)
         sighted_m_s = math.inf if sweep.reach_m is None else body.sighted_m_s(sweep.reach_m, self._rate_hz)
         # A robot that does not rely on its scanner drives over unseen floor by the map.
         unseen, blind = (NOWHERE, NOWHERE) if self.is_narrow else (unseen, self._find_blind(sweep, body))
@@ -219,8 +217,9 @@ class ScanView(ScanMemory):
 
     def _has_legs_beside(self, sweep: Sweep, body: SteeredBody) -> bool:
         """Whether possible legs stand within a step of the robot. Legs that have entered the map count too."""
-        is_near = np.hypot(*(sweep.loose - sweep.origin - sweep.to_centre).T) < body.radius_m + BESIDE_M
-        near = sweep.loose[is_near]
+        is_near = find_near(sweep.loose, sweep.to_centre[None] + sweep.origin, body.radius_m + BESIDE_M)
+        if not len(near := sweep.loose.compress(is_near, axis=0)):
+            return False
         return bool((find_legs(near, sweep.loose[~is_near], sweep.origin) & ~self._door.find_leaf(near)).any())
 
     def _find_blind(self, sweep: Sweep, body: SteeredBody) -> Floats:
@@ -299,60 +298,29 @@ def _reach_m(body: Body) -> float:
     return body.stopping_m(body.top_m_s) + body.top_m_s * SILENT_S
 
 
-def _fringe_m(body: SteeredBody) -> float:
-    """The distance from a hit at which a robot's centre is safe, even if the robot strays and its pose jumps."""
-    return body.radius_m + 0.5 * SCATTER_M + body.pose_error_m + 0.5 * body.tracking_m
+def _choose_radii(body: SteeredBody) -> Radii:
+    """The distances that the centre of a body keeps from hits."""
+    # Noise makes a wall seem nearer than it is. The guard's limit ``walls`` keeps the full margin from mapped walls.
+    mapped_m = min(body.radius_m, body.door_m - SCATTER_M)
+    # At this distance the robot is safe even if it strays and its pose jumps.
+    fringe_m = body.radius_m + 0.5 * SCATTER_M + body.pose_error_m + 0.5 * body.tracking_m
+    # More than a wall's margin would block planned paths.
+    thing_m = min(fringe_m, body.wall_m - 0.5 * SCATTER_M)
+    # The robot has to clear the body above a leg.
+    leg_m = max(thing_m, body.radius_m + OVERHANG_M + 0.5 * SCATTER_M)
+    return Radii(float(mapped_m), thing_m, leg_m, fringe_m)
 
 
-def _thing_m(body: SteeredBody) -> float:
-    """The distance that the robot's centre keeps from a hit. More than a wall's margin would block planned paths."""
-    return min(_fringe_m(body), body.wall_m - 0.5 * SCATTER_M)
-
-
-def _leg_m(body: SteeredBody) -> float:
-    """The distance that the robot's centre keeps from a hit that may lie on a leg, to clear the body above it."""
-    return max(_thing_m(body), body.radius_m + OVERHANG_M + 0.5 * SCATTER_M)
-
-
-def _find_shallow(sweep: Sweep, walls: Floats, body: SteeredBody) -> Floats:
-    """The hits (s, 2) that were matched to the map, but are farther from its walls (w, 5) than noise explains."""
-    within_m = _reach_m(body) + body.wall_m
-    hits = sweep.hits
-    rows = np.flatnonzero(np.hypot(*(hits - sweep.origin).T) < within_m)
-    if len(rows) < SHALLOW_HITS:
-        return NOWHERE
-
-    near = walls[gaps_to_capsules(*sweep.origin, *sweep.origin, walls) < within_m + SHALLOW_M]
-    stands_out = find_clear(hits[rows], near, SHALLOW_M)
-    is_run = 2 * np.convolve(stands_out, np.ones(SHALLOW_HITS), "same") > SHALLOW_HITS
-    return np.asarray(hits[rows[stands_out & is_run & sweep.mapped[rows]]])
-
-
-def _list_for_pilot(things: Floats, wider_m: Floats, fixtures: Floats, slack_m: float) -> Floats:
-    """Discs (n, 5) around the hits on obstacles (``things``) and on ``fixtures`` along walls, for the pilot.
+def _list_for_pilot(
+    shallow: Floats, things: Floats, is_leaf: Bools, is_leg: Bools, radii: Radii, slack_m: float
+) -> Floats:
+    """Discs (n, 5) for the pilot, around the hits that :func:`list_guard_discs` takes under the same names.
 
     The pilot (the local planner) keeps the same margin from these discs as from walls. In a door, that margin is
-    smaller by ``slack_m``. ``wider_m`` has an extra radius for each of the ``things``.
+    smaller by ``slack_m``.
     """
-    if not len(points := np.vstack([things, fixtures])):
+    if not len(shallow) and not len(things):
         return NO_CAPSULES
-    radii_m = np.full(len(points), -0.5 * SCATTER_M)
-    radii_m[: len(things)] = max(slack_m - 0.5 * SCATTER_M, 0.0) + wider_m
-    return np.column_stack([points, points, radii_m])
-
-
-def _list_obstacles(sweep: Sweep, body: SteeredBody) -> Floats:
-    """Discs (n, 5) around the recent hits, which the robot's centre has to stay out of."""
-    # Hits on mapped walls get a smaller radius, because noise makes a wall seem nearer than it is. The guard's limit
-    # ``walls`` keeps the full margin from those walls.
-    points = np.vstack([sweep.hits, sweep.things[sweep.things[:, 2] < sweep.time_s, :2]])
-    radii_m = np.full(len(points), _thing_m(body))
-    radii_m[np.flatnonzero(sweep.mapped)] = min(body.radius_m, body.door_m - SCATTER_M)
-    return _list_discs(sweep, points, radii_m, body)
-
-
-def _list_discs(sweep: Sweep, points: Floats, radii_m: Floats, body: Body) -> Floats:
-    """The discs (n, 5) around some points (p, 2). Discs beyond :func:`_reach_m` are left out."""
-    return np.asarray(
-        np.column_stack([points, points, radii_m])[np.hypot(*(points - sweep.origin).T) < _reach_m(body) + radii_m]
-    )
+    thing_m = max(slack_m - 0.5 * SCATTER_M, 0.0)
+    leg_m = thing_m + (radii.leg_m - radii.thing_m)
+    return list_pilot_discs(shallow, things, is_leaf, is_leg, -0.5 * SCATTER_M, thing_m, leg_m)

@@ -80,8 +80,16 @@ class Vicinity:
 
     def walks_m(self, corners: Floats, places: Floats, reach_m: float) -> Floats:
         """A lower bound (c,) on the walk from any of some positions (n, 2) to each corner, capped at ``reach_m``."""
-        return measure_walks(corners, places, reach_m, self.floor.corners, self.floor.possible.triangles)
+        return np.asarray(self._measure_walks(corners, places[None], reach_m)[0])
+
+    def walks_from_each_m(self, corners: Floats, places: Floats, reach_m: float) -> Floats:
+        """As :meth:`walks_m`, but from each of the positions by itself: (n, c)."""
+        return self._measure_walks(corners, places[:, None], reach_m)
 
     def beyond_gates(self, points: Floats, reach_m: float, *, is_straight: bool = False) -> Floats:
         """As :meth:`planning.unfolding.Unfolding.beyond`; none on a single floor."""
         return points[:0] if self.unfolding is None else self.unfolding.beyond(points, reach_m, is_straight=is_straight)
+
+    def _measure_walks(self, corners: Floats, groups: Floats, reach_m: float) -> Floats:
+        groups = np.ascontiguousarray(groups)
+        return measure_walks(corners, groups, reach_m, self.floor.corners, self.floor.possible.triangles)

@@ -4,9 +4,9 @@ import numpy as np
 import pytest
 import shapely
 
-from agents.robot.perception.doorway import find_doorway
 from agents.simulated.bodies.differential import DifferentialDriver
 from planning.environment import Environment
+from planning.local_grid.door_openings import find_doorway
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, box
 from tests.further import further
 from tests.launcher.describe.starter.floors import floor_of, rooms
