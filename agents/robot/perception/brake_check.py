@@ -85,8 +85,7 @@ class BrakeCheck:
         allowed_m = 0.0
         if seen:
             allowed_m = seen[-1].allowed_m + log.farthest_m(seen[-1].time_s, now_s)
-        x, y = position
-        overrun_m = max((math.hypot(x - u, y - v) + then_m for _, (u, v), then_m in seen), default=0.0) - allowed_m
+        overrun_m = max([math.dist(position, then) + then_m for _, then, then_m in seen], default=0.0) - allowed_m
         if overrun_m > body.top_m_s * WATCHED_S:  # the robot has entered or left stairs
             overrun_m = max(self._apart_m(one.position, position) + one.allowed_m for one in seen) - allowed_m
         seen.append(_Seen(now_s, position, allowed_m))

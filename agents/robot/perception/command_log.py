@@ -65,7 +65,8 @@ class CommandLog:
         told = self._told
         self.drove_s = now_s if speed_m_s else self.drove_s
         if told and told[-1].until_s > now_s:
-            told[-1] = told[-1]._replace(until_s=now_s)
+            last = told[-1]
+            told[-1] = Told(last.from_s, now_s, last.speed_m_s, last.turning_rad_s)
         if speed_m_s or turning_rad_s:
             told.append(Told(now_s, now_s + for_s, speed_m_s, turning_rad_s))
         while told and told[0].until_s < now_s - self.body.stands_after_s - KEPT_S:
@@ -87,9 +88,9 @@ class CommandLog:
         fastest_m_s = 0.0
         for from_s, until_s, speed_m_s, _ in reversed(self._told):
             lost_m_s = brake_m_s2 * (time_s - until_s - late_s) if time_s > until_s + late_s else 0.0
-            if from_s <= time_s:
-                fastest_m_s = max(fastest_m_s, abs(speed_m_s) - lost_m_s)
-            if lost_m_s > self._top_m_s:
+            if from_s <= time_s and abs(speed_m_s) - lost_m_s > fastest_m_s:
+                fastest_m_s = abs(speed_m_s) - lost_m_s
+            if self._top_m_s - lost_m_s < fastest_m_s:  # earlier commands have lost even more
                 break
         return fastest_m_s
 
@@ -112,7 +113,7 @@ class CommandLog:
         """The travel (m) and the turn (rad) between two recent times, if a body on wheels obeys without delay."""
         self._live(until_s)
         driven_m = turned_rad = 0.0
-        for end_s, for_s, speed_m_s, turning_rad_s in self._steps:
+        for end_s, for_s, speed_m_s, turning_rad_s in self._list_steps(from_s):
             within_s = max(min(end_s, until_s) - max(end_s - for_s, from_s), 0.0)
             driven_m = driven_m + speed_m_s * within_s
             turned_rad = turned_rad + turning_rad_s * within_s
@@ -125,7 +126,7 @@ class CommandLog:
         until_s = now_s - self.body.usual_s
 
         moved = 0j
-        for end_s, for_s, speed_m_s, turning_rad_s in reversed(self._steps):
+        for end_s, for_s, speed_m_s, turning_rad_s in reversed(self._list_steps(from_s)):
             if (for_s := min(end_s, until_s) - max(end_s - for_s, from_s)) > 0.0:
                 moved += cmath.rect(speed_m_s * for_s, heading_rad - 0.5 * turning_rad_s * for_s)
                 heading_rad -= turning_rad_s * for_s
@@ -140,7 +141,7 @@ class CommandLog:
             self._steps.popleft()
 
         # Add the motion that is commanded, but still delayed.
-        for end_s, for_s, speed_m_s, turning_rad_s in (step for step in self._steps if step.end_s > since_s):
+        for end_s, for_s, speed_m_s, turning_rad_s in self._list_steps(since_s):
             for_s = min(for_s, end_s - since_s)
             middle_rad = heading_rad + 0.5 * for_s * turning_rad_s
             x = x + for_s * speed_m_s * math.cos(middle_rad)
@@ -148,9 +149,18 @@ class CommandLog:
             heading_rad += for_s * turning_rad_s
         return BodyState(x, y, heading_rad, self._speed_m_s, self._turning_rad_s)
 
+    def _list_steps(self, since_s: float) -> list[_Step]:
+        """The steps that end after a time, the oldest first."""
+        steps = []
+        for step in reversed(self._steps):
+            if step.end_s <= since_s:
+                break
+            steps.append(step)
+        return steps[::-1]
+
     def _live(self, now_s: float) -> None:
         """Simulate a body that accepts velocity commands up to the present time, as if it had no delay."""
-        if self.body.takes != "velocities":
+        if self.body.takes != "velocities" or now_s <= self._time_s:
             return
 
         dynamics = self.body.dynamics
@@ -158,7 +168,8 @@ class CommandLog:
         _, until_s, told_m_s, told_rad_s = self._told[-1] if self._told else Told(-math.inf, -math.inf, 0.0, 0.0)
         while time_s < now_s and (time_s < until_s or self._speed_m_s or self._turning_rad_s):
             obeys = time_s < until_s
-            for_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf) - time_s
+            end_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf)
+            for_s = end_s - time_s
 
             before_m_s = self._speed_m_s
             before_rad_s = self._turning_rad_s
@@ -168,7 +179,7 @@ class CommandLog:
                 before_rad_s - most_change_rad_s, min(obeys * told_rad_s, before_rad_s + most_change_rad_s)
             )
 
-            time_s = min(now_s, time_s + STEP_S, until_s if obeys else math.inf)
+            time_s = end_s
             means = 0.5 * (before_m_s + self._speed_m_s), 0.5 * (before_rad_s + self._turning_rad_s)
             self._steps.append(_Step(time_s, for_s, *means))
-        self._time_s = max(now_s, self._time_s)
+        self._time_s = now_s

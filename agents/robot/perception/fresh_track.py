@@ -53,7 +53,7 @@ class FreshTrack:
 
         while points and now_s > points[-1][1] + FRESH_S:
             points.pop()
-        return np.array([point for point, _ in points]).reshape(-1, 2)
+        return np.array([coordinate for point, _ in points for coordinate in point]).reshape(-1, 2)
 
 
 def _cut(points: deque[tuple[Point, float]], position: Point) -> deque[tuple[Point, float]]:
@@ -61,7 +61,8 @@ def _cut(points: deque[tuple[Point, float]], position: Point) -> deque[tuple[Poi
     left_m = BACKS_M - ON_TRACK_M
     for row, (point, time_s) in enumerate(points):
         if (step_m := math.dist(position, point)) > left_m:
-            x, y = (position + np.subtract(point, position) * left_m / step_m).tolist()
+            x = position[0] + (point[0] - position[0]) * left_m / step_m
+            y = position[1] + (point[1] - position[1]) * left_m / step_m
             end = [((x, y), time_s)] if step_m < BACKS_M else []  # a longer step is a jump, or enters stairs
             return deque([*points][:row] + end)
         position = point

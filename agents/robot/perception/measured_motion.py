@@ -97,7 +97,11 @@ class MotionWatch:
 
         # Compare the travel that the latest poses show with the commanded travel.
         self._note_step(pose, heading_rad, now_s)
-        forth_m, left_m, told_m = (sum(step[part] for step in self._steps) for part in (1, 2, 3))
+        forth_m = left_m = told_m = 0.0
+        for step in self._steps:
+            forth_m += step.forth_m
+            left_m += step.left_m
+            told_m += step.told_m
         over_s = now_s - self._steps[0].from_s if self._steps else math.inf
         error_m = self.body.pose_error_m + ROUNDING_M
         if self.body.takes == "paths":

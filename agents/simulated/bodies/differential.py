@@ -191,9 +191,8 @@ class DifferentialDriver:
     def turn_wheels(self, speed_m_s: float, turning_rad_s: float, for_s: float) -> None:
         """Drive at a speed and a turning rate for at most ``for_s``, from the last :meth:`advance` on."""
         speed_m_s = max(-self._speed_limit_m_s, min(speed_m_s, self._speed_limit_m_s))
-        told = Wheels(speed_m_s, turning_rad_s)
         self._way = ()
-        self._told = told
+        self._told = self._within_limits(speed_m_s, turning_rad_s)
         self._until_s = self._now_s + for_s
         self._told_s = self._now_s
 
@@ -207,16 +206,13 @@ class DifferentialDriver:
 
     def _turn_wheels(self, now_s: float) -> Wheels:
         """Run the controller, and return the wheels' velocity in the tick that begins now."""
-        self._decided.append(self._within_limits(self._decide(now_s)))
+        self._decided.append(self._decide(now_s))
         self._wheels = self._wheels.approach(self._decided.popleft(), TICK_S, self._limits)
         return self._wheels
 
-    def _within_limits(self, wanted: Wheels) -> Wheels:
-        if wanted is REST:
-            return REST
+    def _within_limits(self, speed_m_s: float, turning_rad_s: float) -> Wheels:
         most_rad_s = self._limits.turning_rad_s
-        turning_rad_s = max(-most_rad_s, min(wanted.turning_rad_s, most_rad_s))
-        return Wheels(*self._limits.within_wheels(wanted.speed_m_s, turning_rad_s))
+        return Wheels(*self._limits.within_wheels(speed_m_s, max(-most_rad_s, min(turning_rad_s, most_rad_s))))
 
     def _tick(self, now_s: float) -> None:
         wheels = self._turn_wheels(now_s)
@@ -273,4 +269,5 @@ class DifferentialDriver:
             if fastest_m_s == 0.0:
                 self._way = ()
                 return REST
-        return steer(self._way, place, heading_rad, fastest_m_s, self._limits)
+        wanted = steer(self._way, place, heading_rad, fastest_m_s, self._limits)
+        return REST if wanted is REST else self._within_limits(wanted.speed_m_s, wanted.turning_rad_s)

@@ -12,6 +12,7 @@ from agents.simulated.bodies.differential import Stance
 from agents.simulated.bodies.hull import Hull
 from agents.simulated.changing_floor import ChangingFloor
 from planning.arrays import Floats
+from planning.footprint import outline_at
 
 HALVINGS: Final = 12
 """Number of bisections of a blocked step. A step of 0.1 m then ends within 0.03 mm of the obstacle."""
@@ -61,7 +62,7 @@ class HullBumper:
         return start
 
     def _outline(self, stance: Stance) -> shapely.Polygon:
-        outline: shapely.Polygon = self._hull.place([stance[:2]], [stance[2]])[0]
+        outline: shapely.Polygon = shapely.polygons(outline_at(self._hull.footprint, stance[:2], stance[2]))
         return outline
 
     def _touched(self, stance: Stance) -> set[int]:
