@@ -242,7 +242,7 @@ def stop_in_time() -> None:
     """Check some stopping tracks against each limit, and grant a claim."""
     from planning import segments
     from planning.footprint import Box
-    from planning.guard import body, scene, verdict
+    from planning.guard import body, ranged_places, scene, verdict
     from planning.paths.blind_corners import find_blind_corners, measure_walks
     from planning.paths.corner_paths import list_corners
     from planning.steering import grounds
@@ -271,6 +271,8 @@ def stop_in_time() -> None:
 
     verdict.judge(around, scene.Commands(ones, ones)).track_of(0)
     verdict.judge(around, scene.Commands(ones, ones, POINTS[None].copy()))
+    ranged_places.move_towards((0.0, 0.0), POINTS, 0.1, 0.1)
+    ranged_places.measure_receding_m_s((0.0, 0.0), POINTS, 1.0, np.ones((2, 4)), 1.0)
     body.next_speed(0.0, 1.0, 3.0, 3.0, 0.1)
     find_blind_corners(1.0, 1.0, 3.0, list_corners(_rooms()), _rooms().triangles)
     measure_walks(np.ones((2, 2)), np.ones((2, 2, 2)), 3.0, list_corners(_rooms()), _rooms().triangles)
@@ -443,6 +445,7 @@ def read_scans() -> None:
     is_set = np.ones(len(POINTS), np.bool_)
     door_openings.find_doorway(walls, (0.0, 0.0), 0.5, 1.0)
     door = door_openings.DoorOpening((0.0, 0.0), (1.0, 0.0), 1.0)
+    door_openings.locate_in_door(door, 0.0, 0.0)
     door_openings.measure_jambs(door, POINTS, is_set)
     door_openings.move_jambs(door, walls, 0.0)
     door_openings.find_leaf(door, POINTS)

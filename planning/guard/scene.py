@@ -64,6 +64,13 @@ class Hazard(NamedTuple):
     person."""
 
 
+def for_each(places: Floats, value: Floats | float) -> Floats:
+    """A field (n,) of a hazard with some positions (n, 2), from one number for all of them, or from one for each."""
+    values = np.empty(len(places))
+    values[:] = value
+    return values
+
+
 class ScanScene(NamedTuple):
     """What the last scan shows."""
 

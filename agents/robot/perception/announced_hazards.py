@@ -90,7 +90,8 @@ class AnnouncedHazards(HazardFinder):
         elif math.dist(place, position) <= reach_m:
             receding = self._source.receding(position, now_s)
             if near.sees(places)[0]:
-                hazards = (self._walking(places, age_s, away_m_s=-math.inf if receding is None else receding.away_m_s),)
+                away_m_s = None if receding is None else max(receding.away_m_s, -self._speed_m_s)
+                hazards = (self._walking(places, age_s, away_m_s=away_m_s),)
             else:
                 hazards = (self._round_corners(near, places, reach_m, age_s),)
         return PersonHazards(hazards, None if scans is None else self._find_body(scans, place, latest[1]))

@@ -27,6 +27,7 @@ from collections.abc import Callable
 from typing import Final, NamedTuple
 
 import numpy as np
+from scipy.spatial.distance import cdist
 
 from agents.belief.locating.lying_detector import BODY_M
 from agents.core.briefing import Person, Ranging, RobotTraits
@@ -36,7 +37,7 @@ from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
-from planning.guard.scene import Hazard
+from planning.guard.scene import Hazard, for_each
 from protocol.messages import Point
 
 PITCH_M: Final = 0.1
@@ -129,19 +130,20 @@ class HazardFinder(ABC):
         age_s: float,
         behind_m: Floats | float = 0.0,
         creep_m_s: float = 0.0,
-        away_m_s: Floats | float = -math.inf,
+        away_m_s: Floats | float | None = None,
     ) -> Hazard:
         """The hazard of a person who was ``behind_m`` behind some points (n, 2), ``age_s`` ago.
 
         By default, the person walks at the robot at full speed.
         """
-        touch_m, away = np.empty((2, len(places)))
-        touch_m[:], away[:] = self._touch_m - behind_m, np.maximum(away_m_s, -self._speed_m_s)
-        return Hazard(self._person.name, places, touch_m, away, max(age_s, 0.0), self._speed_m_s, creep_m_s)
+        touch_m = for_each(places, self._touch_m - behind_m)
+        away_m_s = for_each(places, -self._speed_m_s if away_m_s is None else away_m_s)
+        return Hazard(self._person.name, places, touch_m, away_m_s, max(age_s, 0.0), self._speed_m_s, creep_m_s)
 
     def _standing(self, places: Floats, behind_m: Floats | float, creep_m_s: float) -> Hazard:
         """The hazard of a person who stays ``behind_m`` behind some points (n, 2)."""
-        return self._walking(places, 0.0, behind_m, creep_m_s, 0.0)._replace(top_m_s=0.0)
+        touch_m = for_each(places, self._touch_m - behind_m)
+        return Hazard(self._person.name, places, touch_m, np.zeros(len(places)), 0.0, 0.0, creep_m_s)
 
     def _coming_back(self, corners: Floats, behind_m: Floats | float, body: Body) -> Hazard:
         """The hazard of a person who may come round some corners (n, 2) at full speed, from ``behind_m`` behind them.
@@ -163,8 +165,7 @@ class HazardFinder(ABC):
         arms = corners - near.position
         onward = arms / np.maximum(np.hypot(*arms.T), 1e-9)[:, None]
         edges = (corners + SHADOW_M[:, None, None] * onward).reshape(-1, 2)
-        behind_m = np.linalg.norm(edges[:, None] - hidden, axis=2).min(axis=1, initial=math.inf)
-        return self._walking(edges, age_s, behind_m)
+        return self._walking(edges, age_s, cdist(edges, hidden).min(axis=1, initial=math.inf))
 
 
 def measure_crawl_m_s(body: Body, unnoticed_s: float) -> float:

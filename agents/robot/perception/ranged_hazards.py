@@ -66,7 +66,8 @@ from planning.arrays import Bools, Floats
 from planning.building import Building, Gate
 from planning.guard.body import Body
 from planning.guard.limits import CRAWL_M_S
-from planning.guard.scene import Hazard
+from planning.guard.ranged_places import measure_receding_m_s, move_towards
+from planning.guard.scene import NOWHERE, Hazard
 from planning.segments import find_clear
 from protocol.messages import Point
 
@@ -113,6 +114,19 @@ class _Case(NamedTuple):
     """Whether the robot's scanner would show the person. Near stairs it may look at the steps, or over heads."""
     now_s: float
 
+    def is_inside(self) -> bool:
+        """Whether the robot is in the set."""
+        return bool(shapely.contains_xy(self.region.shape, *self.near.position))
+
+
+class _Outline(NamedTuple):
+    """The outline of one feasible set."""
+
+    region: WalkedRegion
+    shape: shapely.Geometry
+    points: Floats
+    """(n, 2): at most :data:`PITCH_M` apart."""
+
 
 class RangedHazards(HazardFinder):
     """Finds the hazards of one ranged person. It takes the arguments of :class:`HazardFinder`, and four more.
@@ -145,7 +159,7 @@ class RangedHazards(HazardFinder):
         """Whether the tag ranges this robot whenever it ranges others."""
         self._scanned = ScannedPerson(person, estimate, has_tag=self._has_tag)
         self._last_place = None if robot.scanner or self._has_tag else LastPlace(estimate, self._period_s)
-        self._outlined: tuple[WalkedRegion, Floats] | None = None
+        self._outlined: _Outline | None = None
         self._scanned_s = -math.inf
         """The time at which this robot's scans last showed the person."""
 
@@ -155,7 +169,7 @@ class RangedHazards(HazardFinder):
         is_silent = self._is_silent(position, now_s)
         if known is None:
             reach_m = self._reach_m(body, self._period_s)
-            corners = np.vstack([near.blind_corners(reach_m), near.jambs_of_gates(reach_m)])
+            corners = np.concatenate([near.blind_corners(reach_m), near.jambs_of_gates(reach_m)])
             if is_silent:
                 return PersonHazards((self._coming_back(corners, 0.0, body),))
             return PersonHazards((self._walking(position + AROUND, 0.0),))
@@ -167,7 +181,7 @@ class RangedHazards(HazardFinder):
         age_s = now_s - known[1]
         is_level = near.is_level(reach_m := self._reach_m(body, age_s))
         scans = scans if is_level or not self._lies else None  # a tilted scanner looks over somebody who lies
-        beyond = np.empty((0, 2)) if is_level else near.beyond_gates(self._outline(region), reach_m)
+        beyond = NOWHERE if is_level else near.beyond_gates(self._outline(region), reach_m)
         has_scans = is_level and scans is not None and scans.latest is not None
         case = _Case(near, body, region, age_s, reach_m, is_level, beyond, is_silent, has_scans, now_s)
 
@@ -214,7 +228,9 @@ class RangedHazards(HazardFinder):
         places = self._scanned.if_mistaken(mover, scans, self._find_unshown(case, scans), case.near.position)
         if not len(places):
             return ()
-        return (self._ranged(case, places, is_inside=False) or self._walking(places, case.age_s),)
+        if self._has_fresh_range(case.now_s):
+            return (self._ranged(case, places, is_inside=False),)
+        return (self._walking(places, case.age_s),)
 
     def _of_sight(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
         """The hazards of a person without a worn tag. The error of their ranges has a lower and an upper bound."""
@@ -222,27 +238,19 @@ class RangedHazards(HazardFinder):
         region = case.region
         now_s = case.now_s
         outline = self._outline(case.region)
-        is_inside = bool(shapely.contains_xy(region.shape, *near.position))
 
-        left = self._narrow(case, scans) if self._has_fresh_range(now_s) else None
-        if left is not None and len(left):  # a range proves that they are in sight somewhere
-            ranged = self._ranged(case, left, is_inside=False)
-        else:
-            ranged = self._ranged(case, np.vstack([outline, case.beyond]), is_inside=is_inside)
-        if ranged is not None:
-            return (ranged,)
+        if self._has_fresh_range(now_s):
+            left = self._narrow(case, scans)
+            if left is not None and len(left):  # a range proves that they are in sight somewhere
+                return (self._ranged(case, left, is_inside=False),)
+            return (self._ranged(case, np.concatenate([outline, case.beyond]), is_inside=case.is_inside()),)
 
-        # The robot has no fresh range of its own.
         if case.is_silent and self._is_lost(region, now_s):
-            return (
-                *self._hidden(case, outline),
-                *self._at_last_place(case),
-                *self._if_mute(case, outline, is_inside=is_inside),
-            )
-        if not case.is_silent and is_inside:
+            return *self._hidden(case, outline), *self._at_last_place(case), *self._if_mute(case, outline)
+        if not case.is_silent and case.is_inside():
             return (self._walking(near.position + AROUND, 0.0),)
         seen = near.sees(outline) & (not case.is_silent)
-        in_the_open = self._walking(np.vstack([outline[seen], case.beyond]), case.age_s)
+        in_the_open = self._walking(np.concatenate([outline[seen], case.beyond]), case.age_s)
         return self._round_corners(near, outline[~seen], case.reach_m, case.age_s), in_the_open
 
     def _at_last_place(self, case: _Case) -> tuple[Hazard, ...]:
@@ -252,11 +260,11 @@ class RangedHazards(HazardFinder):
         places = self._last_place.find(case.near, case.reach_m, case.now_s)
         return (self._standing(places, 0.0, CRAWL_M_S),) if len(places) else ()
 
-    def _if_mute(self, case: _Case, outline: Floats, *, is_inside: bool) -> tuple[Hazard, ...]:
+    def _if_mute(self, case: _Case, outline: Floats) -> tuple[Hazard, ...]:
         """The hazard of a person in plain sight, whom a robot without a scanner misses if its own radio has failed."""
         if self._last_place is None or self._radio is None or not self._radio.may_be_mute(case.now_s):
             return ()
-        places = case.near.position + AROUND if is_inside else outline[case.near.sees(outline)]
+        places = case.near.position + AROUND if case.is_inside() else outline[case.near.sees(outline)]
         return (self._walking(places, case.age_s, creep_m_s=CRAWL_M_S),)
 
     def _of_tag(self, case: _Case, scans: ScanView | None) -> tuple[Hazard, ...]:
@@ -274,10 +282,10 @@ class RangedHazards(HazardFinder):
         left = self._narrow(case, scans, only_expected=is_followed)
 
         beyond = case.beyond if left is None else case.beyond[:0]
-        is_inside = left is None and bool(shapely.contains_xy(region.shape, *near.position))
+        is_inside = left is None and case.is_inside()
         places = outline[seen] if left is None else left
-        if (ranged := self._ranged(case, np.vstack([places, beyond]), is_inside=is_inside)) is not None:
-            return ranged, *hidden
+        if self._has_fresh_range(now_s):
+            return self._ranged(case, np.concatenate([places, beyond]), is_inside=is_inside), *hidden
         places = near.position + AROUND if is_inside else places
         return self._walking(places, case.age_s, creep_m_s=creeps * self._creep_m_s), *hidden
 
@@ -303,7 +311,7 @@ class RangedHazards(HazardFinder):
             bodies = bodies[~(self._is_too_near(bodies, case.now_s) & scans.is_fixed_before(bodies))]
         if only_expected and (sample := self._sample_track(case)) is not None:
             unshown = unshown[is_expected_at(unshown, sample.places, sample.velocities)]
-        return np.vstack([bodies, unshown])
+        return np.concatenate([bodies, unshown])
 
     def _is_too_near(self, places: Floats, now_s: float) -> Bools:
         """Which positions (n, 2) are nearer than each of this robot's last two ranges allows for a person in sight."""
@@ -338,8 +346,8 @@ class RangedHazards(HazardFinder):
         since_s = now_s - SPARSE_PERIODS * self._period_s
         return any(one.time_s > since_s and one.range_m < EXPECTED_M for one in self._estimate.own_ranges)
 
-    def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard | None:
-        """The hazard of points (n, 2) in sight at the time of this robot's last range; None if that range is old.
+    def _ranged(self, case: _Case, points: Floats, *, is_inside: bool) -> Hazard:
+        """The hazard of points (n, 2) in sight at the time of this robot's last range, which has to be fresh.
 
         ``is_inside`` says that the robot is in the set, so that the points are only its far side.
         """
@@ -347,30 +355,27 @@ class RangedHazards(HazardFinder):
         position = case.near.position
         now_s = case.now_s
         own = estimate.own_ranges
-        if not self._has_fresh_range(now_s):
-            return None
-
         last = own[-1]
         receding = estimate.receding(position, now_s)
         space = case.near.space
         anchor = space.project(last.anchor, position)
         level = 1.0 if case.near.is_level(last.range_m) else HORIZONTAL_SHARE
-        arms = points - anchor
-        lengths_m = np.maximum(np.hypot(*arms.T), 1e-6)
         walked_m = self._speed_m_s * abs(last.time_s - (now_s - case.age_s))
-        least_m = np.zeros(len(arms)) if is_inside else lengths_m - self._pose_error_m - walked_m
 
         # The robot's own ranges may put the person farther away than the set does, and show how fast they leave.
-        away_m_s: Floats | float = -math.inf
+        least_m = 0.0
+        away_m_s = None
         if receding is not None and receding.least_m > 0.0:
-            least_m = np.maximum(least_m, level * receding.least_m)
-            there = anchor + arms * (receding.least_m / lengths_m)[:, None]
-            rates = [
-                (np.hypot(*(there - space.project(record.anchor, position)).T) - read_least(record, estimate.radios))
-                / max(last.time_s - record.time_s, 1e-3)
+            least_m = level * receding.least_m
+            earlier = [
+                (
+                    *space.project(record.anchor, position),
+                    read_least(record, estimate.radios),
+                    max(last.time_s - record.time_s, 1e-3),
+                )
                 for record in own[:-1]
             ]
-            away_m_s = np.min(rates, axis=0)
+            away_m_s = measure_receding_m_s(anchor, points, receding.least_m, np.array(earlier), self._speed_m_s)
         elif self._has_tag and case.is_silent and case.near.unfolding is not None:
             # Through a ceiling, few answers arrive. A tag that is near and in sight would have answered every request.
             lately_m = min(
@@ -378,12 +383,13 @@ class RangedHazards(HazardFinder):
                 for record in own
                 if record.time_s > now_s - SPARSE_PERIODS * self._period_s
             )
-            least_m = np.maximum(least_m, level * min(lately_m, NEAR_M))
+            least_m = level * min(lately_m, NEAR_M)
 
         # The anchor is where the robot measured the range. Points at the anchor would all lie behind a robot that has
         # moved on. So move them outwards, but at most to the distance at which robot and person touch.
         closest_m = min(PITCH_M + math.dist(anchor, position), self._touch_m - self._pose_error_m)
-        places = anchor + arms * (np.maximum(least_m, closest_m) / lengths_m)[:, None]
+        nearer_m = math.inf if is_inside else self._pose_error_m + walked_m
+        places = move_towards(anchor, points, nearer_m, max(least_m, closest_m))
         # An error of the pose has moved both the anchor and the robot, so it does not count.
         return self._walking(places, now_s - last.time_s, self._pose_error_m, away_m_s=away_m_s)
 
@@ -394,12 +400,17 @@ class RangedHazards(HazardFinder):
         (k, 2), if those are known.
         """
         corners = case.near.blind_corners(case.reach_m)
+        if not len(corners) and not len(case.beyond):
+            return ()
+
         behind_m = case.near.walks_m(corners, outline, 2.0 * case.reach_m)
-        behind_m[shapely.intersects_xy(case.region.shape, *corners.T) & (not self._has_tag)] = 0.0
+        if not self._has_tag:
+            behind_m[shapely.intersects_xy(case.region.shape, corners[:, 0], corners[:, 1])] = 0.0
         if reached is not None:
             behind_m = np.maximum(behind_m, case.near.walks_m(corners, reached, 2.0 * case.reach_m) - SLACK_M)
-        corners = np.vstack([corners, case.beyond])
-        behind_m = np.append(behind_m, np.zeros(len(case.beyond)))
+        if len(case.beyond):
+            corners = np.concatenate([corners, case.beyond])
+            behind_m = np.append(behind_m, np.zeros(len(case.beyond)))
         nearest_m = np.maximum(behind_m - self._speed_m_s * case.age_s, 0.0)
 
         is_tag_near = self._has_tag and self._has_ranged_nearby(case.now_s)
@@ -426,10 +437,8 @@ class RangedHazards(HazardFinder):
 
         ``coming`` is their hazard if they are that near.
         """
-        creeping = self._walking(corners, self._period_s, nearest_m, self._creep_m_s)
-        at_corner = self._standing(corners, nearest_m, coming.creep_m_s)
         if case.now_s > self._estimate.newest_s + FOLLOWED_S:  # no corner is likelier than another
-            return creeping, at_corner
+            return self._creeping(corners, nearest_m, coming.creep_m_s)
         if (sample := self._sample_track(case)) is None:
             return (coming,)
 
@@ -437,13 +446,18 @@ class RangedHazards(HazardFinder):
         likely_m = measure_likely_m(corners, sample, case.near, case.reach_m, is_noticed=is_noticed)
         likely = self._coming_back(corners, np.maximum(nearest_m, likely_m), case.body)
         if not case.has_scans:
-            return likely, creeping, at_corner
+            return likely, *self._creeping(corners, nearest_m, coming.creep_m_s)
 
         # Right at a corner no warning comes in time, so the robot crawls there while some particles are within reach.
         # Elsewhere the person is no likelier than a passer-by, for whom a robot relies on its scanner.
         rows = likely_m < case.reach_m
         at_corner = self._standing(corners[rows], nearest_m[rows], coming.creep_m_s)
         return likely, at_corner, self._standing(corners[~rows], nearest_m[~rows], self._creep_m_s)
+
+    def _creeping(self, corners: Floats, nearest_m: Floats, crawl_m_s: float) -> tuple[Hazard, Hazard]:
+        """The hazards that make a robot creep towards some corners (c, 2), and crawl right at them."""
+        creeping = self._walking(corners, self._period_s, nearest_m, self._creep_m_s)
+        return creeping, self._standing(corners, nearest_m, crawl_m_s)
 
     def _sample_track(self, case: _Case) -> TrackSample | None:
         stairs = None if case.near.is_level(EXPECTED_M) else case.near.unfolding
@@ -478,10 +492,16 @@ class RangedHazards(HazardFinder):
 
     def _is_lost(self, region: WalkedRegion, now_s: float) -> bool:
         widest_m = TAG_LOST_M if self._has_tag else LOST_M
-        return self._estimate.is_out_of_sight(now_s) or float(np.ptp(self._outline(region), axis=0).max()) > widest_m
+        if self._estimate.is_out_of_sight(now_s):
+            return True
+        left, bottom, right, top = self._trace(region).shape.bounds
+        return max(right - left, top - bottom) > widest_m
 
     def _outline(self, region: WalkedRegion) -> Floats:
-        if self._outlined is None or self._outlined[0] is not region:
-            outline = shapely.segmentize(shapely.simplify(region.shape, 0.1 * PITCH_M), PITCH_M)
-            self._outlined = region, shapely.get_coordinates(outline)
-        return self._outlined[1]
+        return self._trace(region).points
+
+    def _trace(self, region: WalkedRegion) -> _Outline:
+        if self._outlined is None or self._outlined.region is not region:
+            shape = shapely.simplify(region.shape, 0.1 * PITCH_M)
+            self._outlined = _Outline(region, shape, shapely.get_coordinates(shapely.segmentize(shape, PITCH_M)))
+        return self._outlined

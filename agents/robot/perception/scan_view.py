@@ -41,7 +41,7 @@ from agents.robot.perception.scan_memory import (
 from planning.arrays import Bools, Floats
 from planning.guard.body import Body
 from planning.guard.limits import SILENT_S
-from planning.guard.scene import NOWHERE, Hazard, ScanScene
+from planning.guard.scene import NOWHERE, Hazard, ScanScene, for_each
 from planning.local_grid.blank_rays import LEG_M, sample_gaps
 from planning.local_grid.obstacle_discs import Radii, find_shallow, list_guard_discs, list_pilot_discs
 from planning.mapping.moved_hits import find_near
@@ -156,7 +156,8 @@ class ScanView(ScanMemory):
         """Which points (p, 2) the last scan has shown free, with no hit within a margin."""
         sweep = self.latest
         assert sweep is not None
-        return (self.grid.read(points, sweep.time_s).free_s >= sweep.time_s) & ~find_near(points, sweep.hits, margin_m)
+        is_free = self.grid.read(points, sweep.time_s).free_s >= sweep.time_s
+        return is_free & ~find_near(points, sweep.hits, margin_m) if margin_m else is_free
 
     def is_obscured(self, points: Floats) -> Bools:
         """Which points (p, 2) lie between the last scan's working rays, or at an obstacle that is no wall."""
@@ -276,16 +277,15 @@ class ScanView(ScanMemory):
 
     def _hazard_at(self, places: Floats, age_s: float) -> Hazard:
         """The hazard of somebody unseen, who may come at full speed from any of some positions (n, 2)."""
-        each = np.ones(len(places))
-        return Hazard(None, places, self.touch_m() * each, -WALKS_M_S * each, age_s, WALKS_M_S)
+        return Hazard(None, places, for_each(places, self.touch_m()), for_each(places, -WALKS_M_S), age_s, WALKS_M_S)
 
     def _hazard_of(self, mover: Mover, now_s: float) -> Hazard:
         """The hazard of a mover. A moving body may come at full speed at once, but a standing one has to accelerate."""
         is_still = mover.stands and not mover.is_new
-        each = np.ones(len(mover.hits))
-        away_m_s = 0.0 if is_still else -WALKS_M_S
+        touch_m = for_each(mover.hits, self.touch_m())
+        away_m_s = for_each(mover.hits, 0.0 if is_still else -WALKS_M_S)
         age_s = self.age_s(mover.seen_s, now_s)
-        return Hazard(None, mover.hits, self.touch_m() * each, away_m_s * each, age_s, WALKS_M_S, 0.0, not mover.stands)
+        return Hazard(None, mover.hits, touch_m, away_m_s, age_s, WALKS_M_S, 0.0, not mover.stands)
 
 
 def find_blind(sweep: Sweep, body: Body) -> Floats:

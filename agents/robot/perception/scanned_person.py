@@ -27,7 +27,7 @@ from agents.robot.perception.scan_memory import Sweep
 from agents.robot.perception.scan_view import ScanView
 from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Bools, Floats
-from planning.guard.scene import Hazard
+from planning.guard.scene import Hazard, for_each
 from planning.local_grid.hidden_walker import HiddenWalker
 from protocol.messages import Point
 
@@ -47,7 +47,7 @@ SLACK_M: Final = 0.25
 CONFINES_S: Final = 0.55
 """Period at which the feasible set is intersected with the area that the person can have reached unseen."""
 
-AHEAD_S: Final = np.array([-0.1, 0.1, 0.3])
+AHEAD_S: Final = (-0.1, 0.1, 0.3)
 """The robot also keeps clear of where the person is at these times from now, if they go on straight."""
 
 UNSURE_M_S: Final = 0.2
@@ -163,16 +163,18 @@ class ScannedPerson:
         top_m_s = self._top_m_s if is_one_person and _is_alone(mover, scans) else max(self._top_m_s, WALKS_M_S)
         if not is_one_person:  # somebody else may be in it, and walk in another direction
             away_m_s[:] = -top_m_s
-        touch_m = np.full(len(arms), scans.touch_m())
+        touch_m = for_each(mover.hits, scans.touch_m())
         age_s = scans.age_s(mover.seen_s, now_s)
-        seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, top_m_s)
+        overtakes = not mover.stands and _passes(mover, position, scans.touch_m() + DEPTH_M)
+        seen = Hazard(self._person.name, mover.hits, touch_m, away_m_s, age_s, top_m_s, 0.0, overtakes)
         if mover.stands:
             return (seen,)
 
-        seen = seen._replace(overtakes=_passes(mover, position, scans.touch_m() + DEPTH_M))
         # The scan may show somebody behind the robot who has since walked round it. So add their predicted positions.
-        heading = mover.centre + np.outer(age_s + AHEAD_S, mover.velocity)
-        touch_m = np.full(len(heading), scans.touch_m() + 2.0 * DEPTH_M)
+        x, y = mover.centre
+        u, v = mover.velocity
+        heading = np.array([(x + (age_s + ahead_s) * u, y + (age_s + ahead_s) * v) for ahead_s in AHEAD_S])
+        touch_m = for_each(heading, scans.touch_m() + 2.0 * DEPTH_M)
         return seen, Hazard(self._person.name, heading, touch_m, np.zeros(len(heading)), 0.0, 0.0)
 
     def find_hiding_places(
@@ -202,12 +204,14 @@ class ScannedPerson:
         arms = edge - sweep.origin
         walked_m = self._person.speed_m_s * scans.age_s(sweep.time_s, now_s)
         nearer = edge - arms * np.minimum(walked_m / np.maximum(np.hypot(*arms.T), DEPTH_M), 0.5)[:, None]
-        edge = np.vstack([edge, nearer])
+        edge = np.concatenate([edge, nearer])
         is_in_set = shapely.contains_xy(region.shape, *near.space.settle_all(edge).T)
 
         beyond = near.beyond_gates(outline, reach_m, is_straight=True)
+        if len(beyond):
+            beyond = beyond[np.hypot(*(beyond - near.position).T) > OVER_HEADS_M]
         hidden = outline[near.sees(outline) & ~scans.shows_free(outline, 0.0) & walker.may_be_at(outline)]
-        return np.vstack([edge[is_in_set], hidden, beyond[np.hypot(*(beyond - near.position).T) > OVER_HEADS_M]])
+        return np.concatenate([edge[is_in_set], hidden, beyond])
 
     def find_reached(self, scans: ScanView, region: WalkedRegion, age_s: float, now_s: float) -> Floats | None:
         """Positions (k, 2) all over the floor that the person can have reached unseen; None if the scans do not tell.
@@ -266,7 +270,7 @@ class ScannedPerson:
             return mover is self._mover
         slack_m = SLACK_M + self._person.speed_m_s * (abs(own.time_s - mover.seen_s) + 0.5 * FRESH_S)
         least_m = read_least(own, self._estimate.radios)
-        most_m = own.range_m + float(np.max(own.bound_m))
+        most_m = own.range_m + (max(own.bound_m) if isinstance(own.bound_m, tuple) else own.bound_m)
         return least_m - slack_m <= math.dist(mover.centre, own.anchor) <= most_m + slack_m
 
 

@@ -16,7 +16,7 @@ Positions are metres in the map frame.
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -35,7 +35,7 @@ from planning.paths.polyline import distances, length, walk
 from planning.segments import NO_CAPSULES, find_clear
 from planning.unfolding import Unfolding
 from planning.world.doorways import find_doors
-from protocol.messages import Point, Sighting, State
+from protocol.messages import Capsule, Point, Sighting, State
 
 SETTLES_S: Final = 0.5
 """When two robots have followed the same book for this long, neither holds an area from another book."""
@@ -64,8 +64,8 @@ class _Teammate:
     """What one other robot has last reported, and where it may still be."""
 
     traits: RobotTraits
-    holds: Floats
-    """(g, 5): the capsules of the area that it has last reported as reserved."""
+    holds: Sequence[Capsule]
+    """The capsules of the area that it has last reported as reserved."""
     book: tuple[str | None, float] = (None, -math.inf)
     """The leader whose grants the teammate takes, and since when. The leader is None if it reports no reserved area."""
     left: Floats | None = None
@@ -93,9 +93,7 @@ class Strangers:
         self.names: frozenset[str] = frozenset()
         self.ground: Floats = NO_CAPSULES
         """(s, 5): discs in which the bodies of unheard robots may be. It stays the same object until a disc changes."""
-        self._mates = {
-            name: _Teammate(one, np.array([(*starts[name], *starts[name], 0.0)])) for name, one in robots.items()
-        }
+        self._mates = {name: _Teammate(robots[name], [(*starts[name], *starts[name], 0.0)]) for name in robots}
         self._scans = scans
         self._book = _Teammate.book
         self._widest_m = max((one.radius_m for one in robots.values()), default=0.0)
@@ -112,7 +110,7 @@ class Strangers:
 
     def locate_heard(self, unheard: Collection[str]) -> list[Point]:
         """Where the reserved area of each stranger begins, except for the ``unheard`` robots."""
-        return [_rounded(self._mates[name].holds[0, :2]) for name in self.names if name not in unheard]
+        return [_rounded(self._mates[name].holds[0][:2]) for name in self.names if name not in unheard]
 
     def hear(self, robot: str, state: State, now_s: float) -> None:
         """Take a teammate's report."""
@@ -121,7 +119,7 @@ class Strangers:
         keeper = ground.heard.leader if ground.holds and ground.heard is not None else None
         mate.book = mate.book if keeper == mate.book[0] else (keeper, now_s)
         if ground.holds:
-            mate.holds = np.array(ground.holds, dtype=np.float64)
+            mate.holds = ground.holds
 
     def look(self, unheard: Collection[str], keeper: str | None, now_s: float, freed: Collection[str] = ()) -> None:
         """Begin a control period, given the voter whose grants this robot takes. ``freed`` robots are no obstacle."""
@@ -134,7 +132,7 @@ class Strangers:
 
         # A teammate that is no stranger any more stops counting as a passer-by.
         for name in before - self.names:
-            x, y, _, _, radius_m = self._mates[name].holds[0].tolist()
+            x, y, _, _, radius_m = self._mates[name].holds[0]
             away_m = {mover: math.dist(mover.centre, (x, y)) for mover in self._scans.movers}
             if min(away_m.values(), default=math.inf) < radius_m + self._mates[name].traits.speed_m_s * NOTICES_S:
                 self._scans.movers.remove(min(away_m, key=away_m.__getitem__))
@@ -151,7 +149,8 @@ class Strangers:
                 mate.left = NOWHERE
                 mate.is_found = False
             elif mate.left is None:
-                mate.left = np.concatenate([_sample(capsule[:4].reshape(2, 2), math.inf) for capsule in mate.holds])
+                axes = np.array([(capsule[:2], capsule[2:4]) for capsule in mate.holds], np.float64)
+                mate.left = np.concatenate([_sample(axis, math.inf) for axis in axes])
             elif sweep is not None and len(mate.left):
                 self._search(mate, mate.left, sweep)
             has_changed |= mate.left is not left
@@ -188,7 +187,7 @@ class Strangers:
             if not near.is_level(LOOK_AHEAD_M):  # steps hide a robot as a corner does
                 pace_m_s = min(pace_m_s, CREEP_M_S)
 
-        hits = np.vstack([scene.scan.hits, ground])
+        hits = np.concatenate([scene.scan.hits, ground])
         return replace(scene, pace_m_s=pace_m_s, scan=scene.scan._replace(hits=hits, passers_by=hazards, blind=blind))
 
     def _grow_ground(self, unseen_m: float, found_m: float) -> Floats:
@@ -196,9 +195,12 @@ class Strangers:
 
         The robot's own scanner has placed a teammate that is found, so that teammate needs only the margin of a wall.
         """
-        discs = (mate for mate in self._mates.values() if mate.left is not None for _ in mate.left)
         grown = self.ground.copy()
-        grown[:, 4] += [found_m if mate.is_found else unseen_m for mate in discs]
+        first = 0
+        for mate in self._mates.values():
+            if mate.left is not None:
+                grown[first : first + len(mate.left), 4] += found_m if mate.is_found else unseen_m
+                first += len(mate.left)
         return grown
 
     def _shares_book(self, mate: _Teammate, now_s: float) -> bool:
@@ -246,8 +248,8 @@ def _sample(path: Floats, longest_m: float) -> Floats:
     return walk(path, np.linspace(0.0, length_m, math.ceil(length_m / PITCH_M) + 1))
 
 
-def _rounded(position: Floats) -> Point:
-    x, y = position.round(2).tolist()
+def _rounded(position: Floats | Point) -> Point:
+    x, y = np.asarray(position, np.float64).round(2).tolist()
     return x, y
 
 

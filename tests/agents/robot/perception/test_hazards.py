@@ -259,8 +259,10 @@ def test_the_walk_to_a_corner_goes_round_walls_and_is_never_overstated():
     places = chance.uniform(floor.bounds[:2], floor.bounds[2:], (60, 2))
     corners = near.floor.corners[:, 1].copy()
     longer = 0
-    for place in places[floor.contains(places)]:
-        walks_m = near.walks_m(corners, place[None], 6.0)
+    places = places[floor.contains(places)]
+    from_each_m = near.walks_from_each_m(corners, places, 6.0)
+    assert near.walks_m(corners, places, 6.0) == pytest.approx(from_each_m.min(axis=0))
+    for place, walks_m in zip(places, from_each_m, strict=True):
         assert (walks_m <= paths.lengths(place, corners) + 1e-6).all()
         longer += np.count_nonzero(walks_m > np.hypot(*(corners - place).T) + 0.5)
     assert longer
