@@ -494,7 +494,7 @@ class RangedHazards(HazardFinder):
         widest_m = TAG_LOST_M if self._has_tag else LOST_M
         if self._estimate.is_out_of_sight(now_s):
             return True
-        left, bottom, right, top = self._trace(region).shape.bounds
+        left, bottom, right, top = map(float, shapely.bounds(self._trace(region).shape))
         return max(right - left, top - bottom) > widest_m
 
     def _outline(self, region: WalkedRegion) -> Floats:
