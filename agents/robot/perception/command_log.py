@@ -71,6 +71,8 @@ class CommandLog:
             told.append(Told(now_s, now_s + for_s, speed_m_s, turning_rad_s))
         while told and told[0].until_s < now_s - self.body.stands_after_s - KEPT_S:
             told.popleft()
+        while self._steps and self._steps[0].end_s <= now_s - self.body.usual_s - RECKONED_S:
+            self._steps.popleft()
 
     def rest_of_command(self, time_s: float) -> tuple[float, float, float]:
         """The speed and the turning rate of the last command, and its remaining duration at ``time_s``."""
@@ -137,8 +139,6 @@ class CommandLog:
         self._live(now_s)
         x, y = position
         since_s = now_s - self.body.usual_s
-        while self._steps and self._steps[0].end_s <= since_s - RECKONED_S:
-            self._steps.popleft()
 
         # Add the motion that is commanded, but still delayed.
         for end_s, for_s, speed_m_s, turning_rad_s in self._list_steps(since_s):
