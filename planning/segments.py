@@ -11,10 +11,13 @@ from typing import Final, TypeAlias
 
 import numpy as np
 
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Floats, Ints
 from planning.kernel import borrowing, callee, kernel
 
 NO_CAPSULES: Final[Floats] = np.empty((0, 5))
+
+SHORTLIST_M: Final = 0.6
+"""How far a :func:`shortlist` of capsules stays valid. A longer list is made less often, but takes longer to search."""
 
 Bounds: TypeAlias = tuple[float, float, float, float]
 """A rectangle along the axes: its least x and y, and its greatest x and y."""
@@ -121,7 +124,37 @@ def put_disc(capsules: Floats, row: int, x: float, y: float, radius_m: float) ->
 @kernel
 def find_clear(points: Floats, walls: Floats, by_m: float) -> Bools:
     """Return, for each point (p, 2), whether it lies farther than ``by_m`` from all capsules (w, 5)."""
-    is_clear = np.empty(len(points), np.bool_)
+    is_clear = np.ones(len(points), np.bool_)
+    rows = np.empty(len(walls), np.int64)
+    count = 0
+    listed_x, listed_y = math.inf, math.inf
+
     for p in range(len(points)):
-        is_clear[p] = distance_to_capsules(points[p, 0], points[p, 1], walls) > by_m
+        x, y = points[p, 0], points[p, 1]
+        if max(abs(x - listed_x), abs(y - listed_y)) > SHORTLIST_M:
+            count = shortlist(rows, walls, x, y, by_m)
+            listed_x, listed_y = x, y
+
+        for listed in range(count):
+            i = rows[listed]
+            if distance_to_segment(x, y, walls[i, 0], walls[i, 1], walls[i, 2], walls[i, 3]) - walls[i, 4] <= by_m:
+                is_clear[p] = False
+                break
     return is_clear
+
+
+@borrowing
+@callee
+def shortlist(rows: Ints, capsules: Floats, x: float, y: float, within_m: float) -> int:
+    """Write into ``rows`` (n,) which capsules (n, 5) may come within a distance of a point. Return their number.
+
+    The list serves all points up to :data:`SHORTLIST_M` from (x, y) along each axis, such as the next hits of a scan.
+    """
+    count = 0
+    for i in range(len(capsules)):
+        ax, ay = capsules[i, 0] - x, capsules[i, 1] - y
+        bx, by = capsules[i, 2] - x, capsules[i, 3] - y
+        apart_m = max(abs(ax + bx) - abs(ax - bx), abs(ay + by) - abs(ay - by)) * 0.5  # from the box around it
+        rows[count] = i  # the next capsule overwrites it unless it is counted, which saves a branch
+        count += apart_m - capsules[i, 4] < within_m + SHORTLIST_M + 1e-9
+    return count

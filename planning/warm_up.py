@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
-from planning.local_grid.blank_rays import explain_blanks, sample_gaps
+from planning.local_grid.blank_rays import explain_blanks, find_cover, sample_gaps
 from planning.local_grid.grid import LocalGrid
 from planning.local_grid.hidden_walker import HiddenWalker
 
@@ -407,33 +407,56 @@ def trace_radio() -> None:
 
 def map_scans() -> None:
     """Match a scan to walls, add it to a grid, and compare the grid with the map."""
-    from planning.environment.ray_cast import cast_rays
-    from planning.mapping import moved_hits
     from planning.mapping.expectation import Expectation
     from planning.mapping.scan_grid import ScanGrid
-    from planning.mapping.scan_matching import match_scan
+    from planning.mapping.scan_matching import match_scan, walls_near, weigh_hits
 
-    walls = np.array(_rooms().walls)
-    cast_rays((1.0, 1.0), 0.0, 4, 8.0, walls, np.ones((1, 3)))
+    walls = walls_near(_rooms().walls, (1.0, 1.0), 20.0)
     match_scan((1.0, 1.0), POINTS, walls, 0.2)
+    weigh_hits(POINTS, walls, 0.0)
     expectation = Expectation(walls, walls, walls, walls, walls)
     grid = ScanGrid(expectation)
     grid.add((1.0, 1.0), np.zeros(2), np.ones(2), np.ones(2, dtype=np.bool_), hides_failures=True)
+    grid.classify(POINTS)
     grid.use_map(expectation)
     grid.contradictions()
 
+
+def watch_floor() -> None:
+    """Cast rays, enter them in a local grid, and find where a walker may hide."""
+    from planning.environment.lost_echoes import find_lost_echoes
+    from planning.environment.ray_cast import cast_rays, find_aimed_rays, find_hits
+
     points = np.ones((2, 2))
+    walls = np.ones((2, 5))
+    each = cast_rays((1.0, 1.0), 0.0, 2, 8.0, _rooms().walls, np.ones((1, 3)))
+    fails = find_lost_echoes(points, each, each, each, points, 1.0, 0.1, 1.0, 0.1, 0.1)
+    find_aimed_rays(0.0, 0.0, each, find_hits(points, each, each))
+    find_cover(0.0, 0.0, each, 0.1, fails, walls, 1.0)
+
     local = LocalGrid(0.1)
-    each = np.ones(2)
-    local.add_rays(points, each, explain_blanks((0.0, 0.0), each, each, np.ones((2, 5)), 1.0), each > 0.0, 0.0)
+    local.add_rays(points, each, explain_blanks(0.0, 0.0, each, each, walls, 20.0), fails, 0.0)
     local.add_hits((0.0, 0.0), sample_gaps((0.0, 0.0), each, 0.1, 0.2), 0.0)
     local.read(local.find_hiding_places((0.0, 0.0), 1.0, 0.0), 0.0)
-    (walker := HiddenWalker(local, 1.0)).follow((0.0, 0.0), points, np.ones((2, 5)), 0.0)
+    (walker := HiddenWalker(local, 1.0)).follow((0.0, 0.0), points, walls, 0.0)
     walker.may_be_at(points)
 
-    moved_hits.find_near(points, points, 0.1)
-    moved_hits.find_runs(points, 0.1)
-    moved_hits.group(points, 0.1)
+
+def sort_hits() -> None:
+    """Group the hits of a scan into bodies, and its rays into sectors."""
+    from planning.mapping import degrees, hit_bodies, moved_hits
+    from planning.segments import list_capsules_within
+
+    discs = list_capsules_within(1.0, 1.0, np.ones((1, 5)), 1.0)
+    moved_hits.find_near(POINTS, POINTS, 0.1)
+    moved_hits.find_runs(POINTS, 0.1)
+    moved_hits.group(POINTS, 0.1)
+    moved_hits.measure_distances(POINTS, 0.0, 0.0)
+    hit_bodies.width_m(POINTS)
+    hit_bodies.centre_of(POINTS, 0.0, 0.0)
+    hit_bodies.find_disc_centres(POINTS, 0.0, 0.0, 0.2, 0.1, 1.0)
+    hit_bodies.find_teammates(POINTS, 0.0, 0.0, discs, np.ones(1), POINTS)
+    degrees.find_wide_sectors(degrees.in_degrees(np.zeros(degrees.DEGREES)) > 0, 1)
 
 
 def read_scans() -> None:
@@ -520,7 +543,7 @@ PARTS: Final = {
     # for a team that follows a crew
     "crews": (join_terminals,),
     # for a team with scanners
-    "scans": (map_scans, read_scans),
+    "scans": (watch_floor, map_scans, sort_hits, read_scans),
     # for a team in a building with storeys
     "storeys": (cross_layers,),
     # for a world whose radio is traced

@@ -62,12 +62,15 @@ class Scanned:
         middle = len(self.angles_rad) // 2
         return carried((*self.origin, float(self.angles_rad[middle] - self.bearings_rad[middle])), self.centre_at)
 
-    @property
+    @cached_property
+    def step_rad(self) -> float:
+        """The usual angle between neighbouring rays, in the map frame."""
+        return _median_step(self.angles_rad)
+
+    @cached_property
     def field_rad(self) -> float:
         """The angle that the rays span."""
-        angles_rad = self.angles_rad if self.bearings_rad is None else self.bearings_rad
-        steps_rad = np.sort(np.abs(np.diff(angles_rad)))
-        return len(angles_rad) * float(steps_rad[len(steps_rad) // 2]) if len(steps_rad) else 0.0
+        return len(self.angles_rad) * (self.step_rad if self.bearings_rad is None else _median_step(self.bearings_rad))
 
     @property
     def starts(self) -> Floats:
@@ -77,10 +80,9 @@ class Scanned:
     @cached_property
     def hits(self) -> Floats:
         """The end points of the rays that hit something, (m, 2) metres, in their order."""
-        hit = np.isfinite(self.ranges_m)
-        angles_rad = self.angles_rad[hit]
-        directions = np.column_stack([np.cos(angles_rad), np.sin(angles_rad)])
-        return np.asarray(self.starts[hit] + self.ranges_m[hit, None] * directions)
+        from planning.environment.ray_cast import find_hits  # a router's process does without numba
+
+        return find_hits(self.starts, self.angles_rad, self.ranges_m)
 
     @property
     def blanks_rad(self) -> Floats:
@@ -100,3 +102,9 @@ class Scanned:
         cos, sin = math.cos(frame[2]), math.sin(frame[2])
         origins = None if self.origins is None else self.origins @ np.array([[cos, sin], [-sin, cos]]) + frame[:2]
         return replace(self, origin=carried(frame, self.origin), angles_rad=self.angles_rad + frame[2], origins=origins)
+
+
+def _median_step(angles_rad: Floats) -> float:
+    steps_rad = np.abs(angles_rad[1:] - angles_rad[:-1])
+    steps_rad.sort()
+    return float(steps_rad[len(steps_rad) // 2]) if len(steps_rad) else 0.0

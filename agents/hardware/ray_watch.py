@@ -11,12 +11,10 @@ from dataclasses import replace
 from typing import Final
 
 import numpy as np
-from scipy.ndimage import grey_opening
 
 from agents.core.scanned import Scanned
 from planning.arrays import Bools, Floats, Ints
-
-DEGREES: Final = 360
+from planning.mapping.degrees import DEGREES, find_wide_sectors, in_degrees
 
 SAME_M = 0.06
 """Greatest change in the range of an echo from the robot's own body."""
@@ -107,8 +105,8 @@ class RayWatch:
         """
         degrees = in_degrees(scan.angles_rad if scan.bearings_rad is None else scan.bearings_rad)
         self._shown_s[degrees[shows]] = time_s
-        is_out = grey_opening(self._shown_s < time_s, (OUTAGE_DEG,), mode="wrap")
-        return time_s - self._shown_s[degrees], np.asarray(is_out[degrees])
+        is_out = find_wide_sectors(self._shown_s < time_s, OUTAGE_DEG)
+        return time_s - self._shown_s[degrees], is_out[degrees]
 
     def _find_own(self, scan: Scanned, degrees: Ints, heading_rad: float, now_s: float) -> Bools:
         self.is_own &= now_s <= self._near_s + FLICKERS_S
@@ -125,15 +123,12 @@ class RayWatch:
 
         # A ray that reaches farther is not blocked by the body.
         passes = degrees[np.isfinite(scan.ranges_m) & ~is_near]
-        self._near_s[np.setdiff1d(passes[~self.is_own[passes]], rows)] = -math.inf
+        is_kept = self.is_own.copy()
+        is_kept[rows] = True
+        self._near_s[passes[~is_kept[passes]]] = -math.inf
 
         needed_rad = np.where(ranges_m < self._radius_m, TURNS_RAD, SPINS_RAD)
         self.is_own[rows[np.cos(self._begun_rad[rows] - heading_rad) <= np.cos(needed_rad)]] = True
         beside = (rows + np.array([[-1], [0], [1]])) % DEGREES  # rays beside the body's edge hit the body now and then
         is_near[is_near] = (self.is_own[beside] & (np.abs(ranges_m - self._near_m[beside]) <= SAME_M)).any(axis=0)
         return is_near
-
-
-def in_degrees(angles_rad: Floats) -> Ints:
-    """The nearest whole degree of each angle, from 0 to 359."""
-    return np.asarray(np.rint(np.degrees(angles_rad)).astype(np.int64) % DEGREES)

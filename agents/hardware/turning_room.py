@@ -11,8 +11,8 @@ from scipy.ndimage import minimum_filter1d
 
 from agents.core.briefing import RobotTraits
 from agents.core.scanned import Scanned
-from agents.hardware.ray_watch import DEGREES, in_degrees
 from planning.arrays import Floats
+from planning.mapping.degrees import DEGREES, in_degrees
 from protocol.messages import Point
 
 ROOM_M: Final = 0.1

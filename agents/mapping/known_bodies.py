@@ -25,7 +25,8 @@ from agents.robot.perception.passers_by import STRIDE_M, WALKED_M, Mover
 from agents.robot.perception.scan_memory import FOLLOWED_M
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats
-from planning.mapping.moved_hits import find_near, find_runs
+from planning.mapping.hit_bodies import find_disc_centres
+from planning.mapping.moved_hits import find_near, find_runs, measure_distances
 from planning.mapping.scan_grid import REACH_M
 from planning.segments import find_clear
 from planning.unfolding import Unfolding
@@ -110,7 +111,7 @@ class KnownBodies:
         self.radii_m = np.array([team.robots[robot].radius_m for robot in self._starts])
         """``names`` and ``radii_m`` (t,) describe the robots in the discs of :meth:`teammates`, in the same order."""
         self._begun_s = math.inf
-        self._fixed = [(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())]
+        self._fixed = np.array([(x, y, x, y, FIXED_M) for x, y in (team.base_position, *radio.routers.values())])
 
     def teammates(self, now_s: float) -> Floats:
         """Return discs that contain the other robots, as capsules (t, 5), metres.
@@ -134,7 +135,7 @@ class KnownBodies:
 
     def on_team(self, hits: Floats, teammates: Floats) -> Bools:
         """Which hits (m, 2), metres, are on some ``teammates``, the base station or a router: (m,) bool."""
-        return ~find_clear(hits, np.vstack([teammates, self._fixed]), 0.0)
+        return ~find_clear(hits, np.concatenate([teammates, self._fixed]), 0.0)
 
     def on_person(self, hits: Floats, now_s: float, around: Unfolding | None = None) -> Bools:
         """Which hits (m, 2), metres, in the order of their rays, may be on a person: (m,) bool.
@@ -142,7 +143,10 @@ class KnownBodies:
         In a building, ``around`` is the building as the scanner sees it. With that view, a person who has just stepped
         onto a flight of stairs is recognised too.
         """
-        return np.asarray(np.any([_on_person(one, hits, now_s, around) for one in self._persons], axis=0))
+        is_on_person = np.zeros(len(hits), np.bool_)
+        for located in self._persons:
+            is_on_person |= _on_person(located, hits, now_s, around)
+        return is_on_person
 
     def on_unranged(self, hits: Floats, now_s: float) -> Bools:
         """Which hits (m, 2), in the order of their rays, may be on a person whose tag is still starting: (m,) bool."""
@@ -166,12 +170,12 @@ class KnownBodies:
         for own, located in sorted(ranged, key=lambda pair: pair[0].range_m):
             if own.range_m > FARTHEST_M or not len(hits):
                 break
-            centres = _find_centres(origin, hits, located.person.radius_m)
+            centres = find_disc_centres(hits, *origin, located.person.radius_m, STEP_M, WIDEST_M)
             centres = centres[_fit_range(centres, located.person, own, now_s)]
-            if not len(centres) or np.ptp(centres, axis=0).max() > WIDEST_M:  # two legs are one body
-                continue
+            if not len(centres) or (len(centres) > 1 and np.ptp(centres, axis=0).max() > WIDEST_M):
+                continue  # two legs are one body, but these are too far apart
             if not any(_may_explain(other, centres, now_s) for other in self._persons if other is not located):
-                x, y = centres.mean(axis=0).round(3).tolist()
+                x, y = (centres.sum(axis=0) / len(centres)).round(3).tolist()
                 return SeenPerson(located.person.name, (x, y))
         return None
 
@@ -190,7 +194,7 @@ def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequen
     if not on_open_floor.any():
         return on_open_floor
     runs, widths_m = find_runs(hits, STEP_M)
-    walks = (widths_m <= LEGS_M)[runs] & (np.hypot(*(hits - origin).T) > FOLLOWED_M - WALKED_M)
+    walks = (widths_m <= LEGS_M)[runs] & (measure_distances(hits, *origin) > FOLLOWED_M - WALKED_M)
     for mover in movers:
         if not mover.stands or (mover.has_walked and mover.seen_s < mover.moved_s + PAUSE_S):
             walks |= find_near(hits, mover.hits, STEP_M)
@@ -209,32 +213,26 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
     if around is not None:
         centre = tuple(around.met(np.array([(*centre, *centre, radius_m)]), REACH_M)[0, :2])
     walked_m = person.speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
-    beyond_m = np.hypot(*(hits - centre).T) - (radius_m + walked_m + person.radius_m + 0.1)
+    beyond_m = measure_distances(hits, *centre) - (radius_m + walked_m + person.radius_m + 0.1)
     if located.may_lie(now_s):  # if the body became an obstacle in the map, the feasible set would exclude the person
         return np.asarray(beyond_m <= BODY_M)
 
+    swing_m = max(0.5 * STRIDE_M - person.radius_m, 0.0)  # legs swing out of the disc
+    if beyond_m.min() > swing_m:
+        return np.zeros(len(hits), dtype=np.bool_)
+
     runs, widths_m = find_runs(hits, STEP_M)
-    strides_m = max(0.5 * STRIDE_M - person.radius_m, 0.0) * (widths_m <= LEGS_M)[runs]  # legs swing out of the disc
+    strides_m = swing_m * (widths_m <= LEGS_M)[runs]
     near: Bools = beyond_m <= strides_m
     if (own := _fresh_range(located, now_s)) is not None:
-        off_m = np.abs(np.hypot(*(hits - own.anchor).T) - own.range_m)
+        off_m = np.abs(measure_distances(hits, *own.anchor) - own.range_m)
         near &= off_m <= _slack_m(person, own, now_s) + person.radius_m + strides_m
     return near if radius_m <= SURE_M else np.asarray(near & (widths_m <= WIDEST_M)[runs])
 
 
-def _find_centres(origin: Point, hits: Floats, radius_m: float) -> Floats:
-    """The centres (b, 2) of the bodies or legs that a scanner at the origin has hit at (m, 2), m ≥ 1."""
-    runs, widths_m = find_runs(hits, STEP_M)
-    counts = np.bincount(runs)
-    arms = np.column_stack([np.bincount(runs, hits[:, axis]) for axis in (0, 1)]) / counts[:, None] - origin
-    # On average, the hits on a disc are nearer than its centre by π/4 of its radius.
-    centres = origin + arms * (1.0 + 0.25 * np.pi * radius_m / np.maximum(np.hypot(*arms.T), radius_m))[:, None]
-    return np.asarray(centres[(counts > 1) & (widths_m <= WIDEST_M)])
-
-
 def _fit_range(centres: Floats, person: Person, own: TimedRange, now_s: float) -> Bools:
     """Which centres (b, 2) are as far from the anchor of a range as the person may be by now."""
-    return np.asarray(np.abs(np.hypot(*(centres - own.anchor).T) - own.range_m) <= _slack_m(person, own, now_s))
+    return np.asarray(np.abs(measure_distances(centres, *own.anchor) - own.range_m) <= _slack_m(person, own, now_s))
 
 
 def _may_explain(located: LocatedPerson, centres: Floats, now_s: float) -> bool:
@@ -260,4 +258,5 @@ def _fresh_range(located: LocatedPerson, now_s: float) -> TimedRange | None:
 
 def _slack_m(person: Person, own: TimedRange, now_s: float) -> float:
     """Return by how much the person's present distance from a range's anchor may differ from that range."""
-    return float(np.max(own.bound_m)) + person.speed_m_s * (now_s - own.time_s)
+    bound_m = max(own.bound_m) if isinstance(own.bound_m, tuple) else own.bound_m
+    return bound_m + person.speed_m_s * (now_s - own.time_s)

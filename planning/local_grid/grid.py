@@ -14,37 +14,14 @@ from typing import Final, NamedTuple
 
 import numpy as np
 
-from planning.arrays import Bools, Floats, Ints
-from planning.local_grid.cells import (
-    BLANK,
-    FREE,
-    HIT,
-    SINCE,
-    STAYS_S,
-    find_edge,
-    find_proven,
-    mark_hits,
-    mark_rays,
-    read_cells,
-)
-
-CELL_M: Final = 0.1
-"""The side of a cell. A ray marks a whole cell as free, so a gap between rays that is narrower than a leg does not
-count."""
+from planning.arrays import Bools, Bytes, Floats
+from planning.local_grid.cells import BLANK, CELL_M, FREE, HIT, SINCE, find_edge, mark_hits, mark_rays, read_cells
 
 SIZE = 220
 ROAMS = 20
 """The number of cells along the grid, and the number of cells by which the robot may be off its middle."""
 
 REACH_M: Final = CELL_M * (SIZE // 2 - ROAMS)
-
-SKEW_RAD: Final = 0.025
-"""The error of a ray's direction. It widens the margin of a far hit."""
-
-EMPTY_SCANS = 2
-SETTLES_S = 1.5
-"""Floor counts as having been empty once `EMPTY_SCANS` scans have proved it empty. An obstacle on such floor counts as
-fixed only after `SETTLES_S`. That time is long enough to tell an obstacle from a person who moves at 0.1 m/s."""
 
 
 class Cells(NamedTuple):
@@ -69,9 +46,11 @@ class LocalGrid:
 
     def __init__(self, margin_m: float) -> None:
         self.margin_m = margin_m
-        self._cells: Floats = np.empty((0, 0, len(BLANK)))
+        self._cells: Floats = np.empty((len(BLANK), 0, 0))
+        self._passed: Bytes = np.empty((0, 0), np.uint8)
+        """Above 0 for the cells that a ray of the last scan has passed."""
         self._corner: Floats = np.zeros(2)
-        self._scrolled: Ints = np.zeros(2, np.int64)
+        self._scrolled = 0, 0
         """The number of cells by which the grid has followed the robot."""
 
     def add_rays(
@@ -82,65 +61,61 @@ class LocalGrid:
         A ray without an echo shows nothing within the scanner's least range.
         """
         self._centre(starts[len(starts) // 2])
-        first = np.where(echoes, 0.0, least_m / CELL_M)
-        free = free_m / CELL_M
-        proven = find_proven(angles_rad, free * echoes, self.margin_m / CELL_M)
-        mark_rays(self._cells, self._in_cells(starts), angles_rad, first, free, proven, time_s)
+        rays = starts, angles_rad, free_m, echoes
+        self._passed = mark_rays(self._cells, self._corner, *rays, least_m, self.margin_m, time_s)
 
     def add_hits(self, origin: tuple[float, float], hits: Floats, time_s: float) -> None:
         """Take the hits (h, 2) of the last scan. The caller leaves out hits on bodies that are known to move."""
-        margins_m = np.hypot(self.margin_m, SKEW_RAD * np.hypot(*(hits - origin).T))
-        mark_hits(self._cells, self._in_cells(hits), margins_m / CELL_M, time_s)
+        mark_hits(self._cells, self._corner, hits, *origin, self.margin_m, time_s)
 
     def forget_hits(self, middle: Floats, within_m: float, since_s: float) -> None:
         """Forget the hits in a square around a position (2,) that have appeared since a time, and have gone again."""
         (i, j), (k, m) = np.maximum(self._in_cells(middle + np.array([[-within_m], [within_m]])), 0.0).astype(int)
-        cells = self._cells[i : k + 1, j : m + 1]
-        cells[(cells[..., SINCE] >= since_s) & (cells[..., FREE] > cells[..., HIT]), SINCE] = math.inf
+        cells = self._cells[:, i : k + 1, j : m + 1]
+        cells[SINCE, (cells[SINCE] >= since_s) & (cells[FREE] > cells[HIT])] = math.inf
 
     def read(self, points: Floats, time_s: float) -> Cells:
         """Return the state of the grid at some points (p, 2) and a time."""
-        free_s, hit_s, since_s, passes = read_cells(self._cells, self._in_cells(points), time_s)
-        was_empty = passes >= EMPTY_SCANS
-        is_fixed = time_s >= since_s + np.where(was_empty, SETTLES_S, STAYS_S)
-        return Cells(free_s, hit_s, is_fixed, was_empty & ~is_fixed)
+        return Cells(*read_cells(self._cells, self._corner, np.ascontiguousarray(points), time_s))
 
     def find_hiding_places(self, origin: tuple[float, float], reach_m: float, since_s: float) -> Floats:
         """The nearest positions (e, 2) within ``reach_m`` at which a body could have escaped all rays since a time."""
         x, y = self._in_cells(np.array(origin)).tolist()
-        return np.asarray(self._corner + CELL_M * find_edge(self._cells, x, y, min(reach_m, REACH_M) / CELL_M, since_s))
+        edge = find_edge(self._cells[FREE] >= since_s, x, y, min(reach_m, REACH_M) / CELL_M)
+        return np.asarray(self._corner + CELL_M * edge)
 
-    def locate(self, points: Floats) -> Floats:
-        """Some points (..., 2) in units of cells. A spot of the floor keeps these coordinates when the grid moves."""
-        return self._in_cells(points) + self._scrolled
+    def locate(self, point: tuple[float, float]) -> tuple[float, float]:
+        """A point in units of cells. A spot of the floor keeps these coordinates when the grid moves."""
+        x, y = self._corner.tolist()
+        i, j = self._scrolled
+        return (point[0] - x) / CELL_M + i, (point[1] - y) / CELL_M + j
 
-    def find_passed(self, first: Ints, size: int, since_s: float) -> Bools:
-        """Which cells of a square (size, size) a ray has passed since a time.
+    def find_passed(self, first: tuple[int, int], size: int) -> Bools:
+        """Which cells of a square (size, size) a ray of the last scan has passed.
 
-        ``first`` (2,) is the square's first cell, in the coordinates of :meth:`locate`.
+        ``first`` is the square's first cell, in the coordinates of :meth:`locate`.
         """
-        passed = np.zeros((size, size), np.bool_)
-        i, j = (first - self._scrolled).tolist()
-        if min(i, j) >= 0 and max(i, j) + size <= len(self._cells):
-            np.greater_equal(self._cells[i : i + size, j : j + size, FREE], since_s, out=passed)
-        return passed
+        i, j = first[0] - self._scrolled[0], first[1] - self._scrolled[1]
+        if min(i, j) < 0 or max(i, j) + size > len(self._passed):
+            return np.zeros((size, size), np.bool_)
+        return self._passed[i : i + size, j : j + size].astype(np.bool_)
 
     def shift(self, by: Floats) -> None:
         """Move the whole grid by a vector (2,), because the robot's frame has jumped."""
         self._corner = self._corner + by
 
     def _in_cells(self, points: Floats) -> Floats:
-        return np.ascontiguousarray((points - self._corner) / CELL_M)
+        return (points - self._corner) / CELL_M
 
     def _centre(self, origin: Floats) -> None:
         off = [math.floor(value) - SIZE // 2 for value in self._in_cells(origin).tolist()]
-        if len(self._cells) and max(map(abs, off)) <= ROAMS:
+        if self._cells.size and max(map(abs, off)) <= ROAMS:
             return
 
         before = self._cells
-        self._cells = np.tile(BLANK, (SIZE, SIZE, 1))
-        if max(map(abs, off)) < len(before):
+        self._cells = np.full((len(BLANK), SIZE, SIZE), np.reshape(BLANK, (-1, 1, 1)))
+        if max(map(abs, off)) < before.shape[1]:
             to, of = (tuple(slice(max(sign * by, 0), SIZE + min(sign * by, 0)) for by in off) for sign in (-1, 1))
-            self._cells[to] = before[of]
+            self._cells[:, *to] = before[:, *of]
         self._corner = self._corner + CELL_M * np.array(off)
-        self._scrolled = self._scrolled + np.array(off)
+        self._scrolled = self._scrolled[0] + off[0], self._scrolled[1] + off[1]

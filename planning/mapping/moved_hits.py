@@ -7,19 +7,45 @@ import math
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import kernel
+from planning.kernel import borrowing, callee, kernel
+from planning.segments import Bounds
 
 
 @kernel
 def find_near(points: Floats, others: Floats, within_m: float) -> Bools:
     """Which points (p, 2) lie within a distance of any of some others (o, 2)."""
     is_near = np.zeros(len(points), np.bool_)
+    left, bottom, right, top = find_bounds(others)
     for p in range(len(points)):
+        x, y = points[p, 0], points[p, 1]
+        if max(left - x, x - right, bottom - y, y - top) > within_m:
+            continue
         for o in range(len(others)):
-            if (others[o, 0] - points[p, 0]) ** 2 + (others[o, 1] - points[p, 1]) ** 2 < within_m**2:
+            if (others[o, 0] - x) ** 2 + (others[o, 1] - y) ** 2 < within_m**2:
                 is_near[p] = True
                 break
     return is_near
+
+
+@borrowing
+@callee
+def find_bounds(points: Floats) -> Bounds:
+    """The rectangle around some points (p, 2). Without points, its sides are infinitely far on the wrong side."""
+    left, bottom = math.inf, math.inf
+    right, top = -math.inf, -math.inf
+    for p in range(len(points)):
+        left, bottom = min(left, points[p, 0]), min(bottom, points[p, 1])
+        right, top = max(right, points[p, 0]), max(top, points[p, 1])
+    return left, bottom, right, top
+
+
+@kernel
+def measure_distances(points: Floats, x: float, y: float) -> Floats:
+    """The distance (p,) of each point (p, 2) from (x, y)."""
+    away_m = np.empty(len(points))
+    for p in range(len(points)):
+        away_m[p] = math.sqrt((points[p, 0] - x) ** 2 + (points[p, 1] - y) ** 2)
+    return away_m
 
 
 @kernel
@@ -41,7 +67,7 @@ def find_runs(points: Floats, gap_m: float) -> tuple[Ints, Floats]:
         x0, y0 = min(x0, x), min(y0, y)
         x1, y1 = max(x1, x), max(y1, y)
 
-        if p + 1 == len(points) or math.hypot(points[p + 1, 0] - x, points[p + 1, 1] - y) > gap_m:
+        if p + 1 == len(points) or (points[p + 1, 0] - x) ** 2 + (points[p + 1, 1] - y) ** 2 > gap_m**2:
             widths_m[run] = math.hypot(x1 - x0, y1 - y0)
             x0, y0 = math.inf, math.inf
             x1, y1 = -math.inf, -math.inf
@@ -52,12 +78,13 @@ def find_runs(points: Floats, gap_m: float) -> tuple[Ints, Floats]:
 @kernel
 def group(points: Floats, gap_m: float) -> Ints:
     """For each point (p, 2), the first point to which it is joined by steps of at most this length. O(p²)."""
-    first = np.arange(len(points))
+    first = np.empty(len(points), np.int64)
     for p in range(len(points)):
+        first[p] = p
         for o in range(p):
             square = (points[o, 0] - points[p, 0]) ** 2 + (points[o, 1] - points[p, 1]) ** 2
-            if first[o] != first[p] and square < gap_m**2:
+            if square < gap_m**2 and first[o] != first[p]:
                 low, high = min(first[o], first[p]), max(first[o], first[p])
-                for other in range(p + 1):
+                for other in range(high, p + 1):
                     first[other] = low if first[other] == high else first[other]
     return first

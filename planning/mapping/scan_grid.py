@@ -17,7 +17,7 @@ import numpy as np
 from numpy.typing import ArrayLike
 
 from planning.arrays import Bools, Floats, Int8s, Int32s, Ints
-from planning.kernel import borrowing, kernel
+from planning.kernel import borrowing, callee, kernel
 from planning.mapping.expectation import EXPLAINED, FLOOR, FRONTIER, PLAN_WALL, THIN, Expectation
 from planning.mapping.raster import CELL_M, FREE, OCCUPIED, TILE, Index
 
@@ -120,12 +120,13 @@ class ScanGrid:
             marks: (n,) False where a ray ends on somebody who will move on.
             hides_failures: whether an infinite range may be a failure, too.
         """
-        starts = np.broadcast_to(origins, (len(ranges_m), 2))
+        starts = np.empty((len(ranges_m), 2))
+        starts[:] = origins
         self.centre(tuple(starts[len(starts) // 2].tolist()))
         self._longest_m = max(self._longest_m, float(ranges_m.max(initial=0.0, where=np.isfinite(ranges_m))))
         self._stamp += 1
 
-        starts = np.ascontiguousarray(starts / CELL_M - self._corner)
+        starts = starts / CELL_M - self._corner
         reach = min(self._longest_m, REACH_M) / CELL_M
         is_unsure = np.isinf(ranges_m) & hides_failures
         ranges = np.where(is_unsure, np.nan, ranges_m / CELL_M)
@@ -150,9 +151,7 @@ class ScanGrid:
 
     def classify(self, hits: Floats) -> HitKinds:
         """Classify hits (m, 2), metres, before their scan is added."""
-        i, j = np.clip(np.floor(hits / CELL_M) - self._corner, 0, TILES * TILE - 1).astype(np.int64).T
-        flags = self._flags[i, j]
-        return HitKinds(flags & EXPLAINED > 0, flags & (FLOOR | EXPLAINED) == FLOOR)
+        return HitKinds(*_classify(self._flags, *self._corner, hits))
 
     def contradictions(self) -> dict[Index, tuple[int, int]]:
         """For each tile that contradicts the map, how many cells are unexpectedly occupied, and how many free."""
@@ -188,6 +187,19 @@ def _shifted(cells: Int8s, tiles: Index) -> Int8s:
     return moved
 
 
+@kernel
+def _classify(flags: Int8s, corner_i: int, corner_j: int, hits: Floats) -> tuple[Bools, Bools]:
+    """The fields of :class:`HitKinds`. A hit (m, 2), metres, beyond the grid counts as on the nearest cell."""
+    explained = np.empty(len(hits), np.bool_)
+    on_open_floor = np.empty(len(hits), np.bool_)
+    for hit in range(len(hits)):
+        i = min(max(math.floor(hits[hit, 0] / CELL_M) - corner_i, 0), len(flags) - 1)
+        j = min(max(math.floor(hits[hit, 1] / CELL_M) - corner_j, 0), len(flags) - 1)
+        explained[hit] = flags[i, j] & EXPLAINED > 0
+        on_open_floor[hit] = flags[i, j] & (FLOOR | EXPLAINED) == FLOOR
+    return explained, on_open_floor
+
+
 @borrowing
 @kernel
 def _add_hits(
@@ -217,7 +229,7 @@ def _add_hits(
 
         u = starts[ray, 0] + ranges[ray] * math.cos(angles[ray])
         v = starts[ray, 1] + ranges[ray] * math.sin(angles[ray])
-        apart = math.hypot(u - u0, v - v0)
+        apart = math.sqrt((u - u0) ** 2 + (v - v0) ** 2)
         steps = math.ceil(apart) if has_before and 1.0 < apart <= JOINED else 1
         for step in range(steps):
             i, j = int(u + (u0 - u) * step / steps), int(v + (v0 - v) * step / steps)
@@ -251,7 +263,7 @@ def _add_misses(
             continue
 
         wedge = (angles[after] - angles[ray] + math.pi) % (2.0 * math.pi) - math.pi
-        if abs(wedge) > WIDEST_RAD or math.hypot(starts[after, 0] - x, starts[after, 1] - y) > 1.0:
+        if abs(wedge) > WIDEST_RAD or (starts[after, 0] - x) ** 2 + (starts[after, 1] - y) ** 2 > 1.0:
             wedge = 0.0
             after = ray
         nearest = min(ranges[ray], ranges[after])
@@ -328,18 +340,46 @@ def _forget_overruled(odds: Int8s, before: Int8s, flags: Int8s, stamps: Int32s, 
 
 @kernel
 def _count_contradictions(odds: Int8s, flags: Int8s) -> Ints:
+    """For each tile, how many cells are unexpectedly occupied, and how many free: (TILES, TILES, 2)."""
     size = len(odds)
-    counts = np.zeros((size // TILE, size // TILE, 2), dtype=np.int64)
+    counts = np.zeros((TILES, TILES, 2), dtype=np.int64)
     for i in range(CLEAR, size - CLEAR):
-        for j in range(CLEAR, size - CLEAR):
-            if odds[i, j] >= OCCUPIED_FROM:
-                if flags[i, j] & (FLOOR | FRONTIER) and not flags[i, j] & EXPLAINED:
-                    counts[i // TILE, j // TILE, 0] += 1
-            elif odds[i, j] <= FREE_UP_TO and not flags[i, j] & FLOOR:
-                highest = LEAST
-                for a in range(i - CLEAR, i + CLEAR + 1):
-                    for b in range(j - CLEAR, j + CLEAR + 1):
-                        highest = max(highest, odds[a, b])
-                if highest <= FREE_UP_TO:
-                    counts[i // TILE, j // TILE, 1] += 1
+        for tile in range(TILES):
+            if not _may_contradict(odds[i, TILE * tile :], flags[i, TILE * tile :]):
+                continue
+            for j in range(max(TILE * tile, CLEAR), min(TILE * (tile + 1), size - CLEAR)):
+                if _is_new_obstacle(odds[i, j], flags[i, j]):
+                    counts[i // TILE, tile, 0] += 1
+                elif _is_new_floor(odds[i, j], flags[i, j]) and _is_free_around(odds, i, j):
+                    counts[i // TILE, tile, 1] += 1
     return counts
+
+
+@borrowing
+@callee
+def _may_contradict(odds: Int8s, flags: Int8s) -> bool:
+    """Whether any of the first `TILE` cells of a row differs from the map. Without a branch, all are tested at once."""
+    differs = False
+    for j in range(TILE):
+        differs |= _is_new_obstacle(odds[j], flags[j]) | _is_new_floor(odds[j], flags[j])
+    return differs
+
+
+@callee
+def _is_new_obstacle(odds: int, flags: int) -> bool:
+    return (odds >= OCCUPIED_FROM) & (flags & (FLOOR | FRONTIER) != 0) & (flags & EXPLAINED == 0)
+
+
+@callee
+def _is_new_floor(odds: int, flags: int) -> bool:
+    return (odds <= FREE_UP_TO) & (flags & FLOOR == 0)
+
+
+@borrowing
+@callee
+def _is_free_around(odds: Int8s, i: int, j: int) -> bool:
+    for a in range(i - CLEAR, i + CLEAR + 1):
+        for b in range(j - CLEAR, j + CLEAR + 1):
+            if odds[a, b] > FREE_UP_TO:
+                return False
+    return True

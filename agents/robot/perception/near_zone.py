@@ -12,12 +12,12 @@ from typing import Final
 import numpy as np
 
 from agents.core.scanned import Scanned
-from agents.hardware.ray_watch import DEGREES, in_degrees
 from agents.robot.perception.body import WALKS_M_S
 from planning.arrays import Bools, Floats, Ints
 from planning.guard.limits import SILENT_S
 from planning.guard.scene import NOWHERE
 from planning.local_grid.blank_rays import LEG_M, sample_gaps
+from planning.mapping.degrees import DEGREES, in_degrees
 from planning.mapping.moved_hits import find_near
 
 ASSUMED_LEAST_M: Final = 1.0

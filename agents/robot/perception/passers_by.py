@@ -28,7 +28,8 @@ from planning.arrays import Bools, Floats, Ints
 from planning.local_grid.cells import GONE_S, STAYS_S
 from planning.local_grid.grid import Cells
 from planning.local_grid.obstacle_discs import find_leg_runs
-from planning.mapping.moved_hits import find_near, group
+from planning.mapping.hit_bodies import DEPTH_M, JOINED_M, SMEAR_M, centre_of, width_m
+from planning.mapping.moved_hits import find_near, group, measure_distances
 from planning.segments import find_clear
 from protocol.messages import Point
 
@@ -40,9 +41,6 @@ STRIDE_M = 1.0
 
 FEWEST_HITS: Final = 2
 """Least number of hits that make a new mover."""
-
-DEPTH_M: Final = 0.15
-"""The centre of a body lies this far behind its hits."""
 
 GATE_M: Final = 0.65
 """A run belongs to a mover if it is within this distance of the mover's predicted position."""
@@ -64,12 +62,6 @@ COASTS_S = 1.0
 
 LINGERS_S: Final = 10.0
 """A passer-by who has stopped may set off again at any moment. After this time they are an obstacle like any other."""
-
-JOINED_M = 0.12
-"""Greatest gap between neighbouring hits on one teammate."""
-
-SMEAR_M = 0.25
-"""Noise and motion during a sweep make a body seem this much wider."""
 
 
 class TeamBodies(NamedTuple):
@@ -200,20 +192,22 @@ def follow(
     kept = []
     for mover, rows in bodies.items():
         is_left[rows] = False
-        has_left = not find_near(np.array([mover.first]), np.delete(hits, rows, axis=0), 2.0 * DEPTH_M)[0]
-        mover.note(hits[rows], centre_of(hits[rows], origin), time_s, is_fresh=True, has_left=has_left)
+        remains = measure_distances(hits, *mover.first) < 2.0 * DEPTH_M
+        remains[rows] = False
+        own = hits[rows]
+        mover.note(own, centre_of(own, *origin), time_s, is_fresh=True, has_left=not remains.any())
         kept.append(mover)
 
     # The other movers may still be among the remaining hits. A missing mover is kept for a short time.
     for mover in (one for one in movers if one not in bodies):
         ahead = mover.hits + np.subtract(mover.expected(time_s), mover.centre)
-        if (is_same := is_left & find_near(hits, np.vstack([mover.hits, ahead]), STEP_M)).any():
-            is_same &= np.hypot(*(hits - mover.stepped).T) < GATE_M
+        if (is_same := is_left & find_near(hits, np.concatenate([mover.hits, ahead]), STEP_M)).any():
+            is_same &= measure_distances(hits, *mover.stepped) < GATE_M
             if not mover.stands:  # otherwise the mover would stick to furniture that it has passed closely
                 is_same &= ~(mapped & cells.is_fixed)
         if is_same.any():
             is_left &= ~is_same
-            mover.note(hits[is_same], centre_of(hits[is_same], origin), time_s, is_fresh=False, has_left=False)
+            mover.note(hits[is_same], centre_of(hits[is_same], *origin), time_s, is_fresh=False, has_left=False)
 
         is_at_team = not find_clear(np.array([mover.expected(time_s)]), team.discs, DEPTH_M)[0]
         is_somebody = mover.has_walked or (is_at_team and mover.is_new) or not mover.stands or mover.may_return(time_s)
@@ -233,7 +227,7 @@ def find_emerged(movers: list[Mover], origin: Point, hits: Floats, hidden: Float
     hits = hits[find_near(hits, hidden, WALKED_M)]
     for one in movers:
         hits = hits[~find_near(hits, one.hits, GAP_M) | (one.seen_s < time_s)]
-    runs = [(hits[rows], centre_of(hits[rows], origin)) for rows in split(hits, GAP_M) if len(rows) >= FEWEST_HITS]
+    runs = [(hits[rows], centre_of(hits[rows], *origin)) for rows in split(hits, GAP_M) if len(rows) >= FEWEST_HITS]
     return [Mover(run, at, at, time_s, time_s, deque([(time_s, at)]), has_walked=True) for run, at in runs]
 
 
@@ -251,12 +245,14 @@ def _find_fresh_runs(hits: Floats, is_fresh: Bools, was_empty: Bools) -> list[In
 
 def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Point, time_s: float) -> dict[Mover, Ints]:
     """Assign runs to movers: mover → the rows of its hits. Walkers choose first. Runs left over begin new movers."""
-    left = {row: centre_of(hits[rows], origin) for row, rows in enumerate(runs)}
+    left = {row: centre_of(hits[rows], *origin) for row, rows in enumerate(runs)}
     bodies: dict[Mover, Ints] = {}
 
     def take(mover: Mover, row: int) -> None:
-        rows = np.append(bodies.get(mover, runs[row][:0]), runs[row])
-        if row in left and (mover not in bodies or width_m(hits[rows]) <= STRIDE_M):
+        if row not in left:
+            return
+        rows = np.concatenate([bodies[mover], runs[row]]) if mover in bodies else runs[row]
+        if mover not in bodies or width_m(hits[rows]) <= STRIDE_M:
             bodies[mover] = rows
             del left[row]
 
@@ -269,30 +265,6 @@ def _share_out(runs: list[Ints], hits: Floats, movers: list[Mover], origin: Poin
         for mover in [*bodies, Mover(hits[runs[row]], centre, centre, time_s)]:
             take(mover, row)
     return {mover: rows for mover, rows in bodies.items() if len(rows) >= FEWEST_HITS or mover.has_walked}
-
-
-def find_teammates(hits: Floats, origin: Point, team: TeamBodies, walkers: list[Point]) -> Bools:
-    """Which hits (h, 2) lie on teammates.
-
-    Each teammate gets the nearest runs that fit its body. It does not get a run that is nearer to a walker.
-    """
-    is_taken = np.zeros(len(hits), np.bool_)
-    for disc, radius_m in zip(team.discs, team.radii_m.tolist(), strict=True):
-        if not len(near := np.flatnonzero(~is_taken & ~find_clear(hits, disc[None], 0.0))):
-            continue
-
-        reported = disc[:2].tolist()
-        own = near[:0]
-        runs = [(centre_of(hits[near[rows]], origin), near[rows]) for rows in split(hits[near], JOINED_M)]
-        for centre, rows in sorted(runs, key=lambda one: math.dist(one[0], reported)):
-            if all(math.dist(centre, reported) <= math.dist(centre, walker) for walker in walkers):
-                if width_m(hits[with_it := np.append(own, rows)]) <= 2.0 * radius_m + SMEAR_M:
-                    own = with_it
-                elif not len(own):  # the teammate touches somebody, or an obstacle
-                    own = near[np.hypot(*(hits[near] - reported).T) <= radius_m + 0.5 * SMEAR_M]
-                    break
-        is_taken[own] = True
-    return is_taken
 
 
 def find_legs(hits: Floats, others: Floats, origin: Point) -> Bools:
@@ -309,16 +281,4 @@ def find_legs(hits: Floats, others: Floats, origin: Point) -> Bools:
 def split(hits: Floats, gap_m: float, wanted: Bools | slice = slice(None)) -> list[Ints]:
     """Group hits (h, 2) into runs without a gap above ``gap_m``. Returns the rows of each run that has a wanted hit."""
     groups = group(hits, gap_m)
-    return [np.flatnonzero(groups == first) for first in sorted({*groups[wanted].tolist()})]
-
-
-def width_m(hits: Floats) -> float:
-    """The diagonal of the box around some hits (h, 2), h ≥ 1."""
-    return math.dist(hits.min(axis=0).tolist(), hits.max(axis=0).tolist())
-
-
-def centre_of(hits: Floats, origin: Point) -> Point:
-    """The centre of the body that a scanner at the origin has hit at (h, 2), h ≥ 1."""
-    arm = 0.5 * (hits.min(axis=0) + hits.max(axis=0)) - origin
-    x, y = (origin + arm * (1.0 + DEPTH_M / max(math.hypot(*arm.tolist()), DEPTH_M))).tolist()
-    return x, y
+    return [(groups == first).nonzero()[0] for first in sorted({*groups[wanted].tolist()})]

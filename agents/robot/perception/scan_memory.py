@@ -25,16 +25,17 @@ from agents.robot.perception.passers_by import (
     Mover,
     TeamBodies,
     find_emerged,
-    find_teammates,
     follow,
 )
-from planning.arrays import Bools, Floats, Ints
+from planning.arrays import Bools, Floats
+from planning.environment.ray_cast import find_aimed_rays
 from planning.guard.scene import NOWHERE
 from planning.local_grid.blank_rays import BODY_M, explain_blanks, find_cover
 from planning.local_grid.grid import LocalGrid
 from planning.local_grid.hidden_walker import HiddenWalker
-from planning.mapping.moved_hits import find_near
-from planning.segments import find_clear, gaps_to_capsules
+from planning.mapping.hit_bodies import find_teammates
+from planning.mapping.moved_hits import find_near, measure_distances
+from planning.segments import find_clear, list_capsules_within
 from planning.space import Space
 from protocol.messages import Point
 
@@ -170,7 +171,9 @@ class ScanMemory:
         self._follow_jump(scan, time_s)
 
         # The rays show floor free.
-        free_m = np.fmin(self._measure_free_m(scan, walls), np.nan if floor_m is None else floor_m)
+        free_m = self._measure_free_m(scan, walls)
+        if floor_m is not None:
+            free_m = np.fmin(free_m, floor_m)
         shown_m = np.minimum(np.fmax(free_m, 0.0), self._followed_m + WALKED_M)
         tells = free_m > 0.0
         self.grid.add_rays(
@@ -179,20 +182,25 @@ class ScanMemory:
         silent_s, is_out = self.rays.measure_silence(scan, tells, time_s)
 
         # Hits on no wall and no teammate may be movers.
-        away_m = np.hypot(*(hits - origin).T)
-        stays = np.ones(len(hits), np.bool_)
-        near = walls[gaps_to_capsules(*origin, *origin, walls) < self._followed_m + ON_WALL_M]
-        rows = np.flatnonzero((away_m < self._followed_m) & find_clear(hits, near, ON_WALL_M))
+        away_m = measure_distances(hits, *origin)
+        near = list_capsules_within(*origin, walls, self._followed_m + ON_WALL_M)
+        (rows,) = ((away_m < self._followed_m) & find_clear(hits, near, ON_WALL_M)).nonzero()
         if self.space.building is None:
             self._watched = origin, hits[rows], near, time_s
             self.watch(self._anybody)
+
         rows = rows[:: 1 + len(rows) // MOST_HITS]
-        walkers = [mover.expected(time_s) for mover in self.movers if mover.has_walked]
-        stays[rows] = ~find_teammates(hits[rows], origin, team, walkers)
-        rows = rows[stays[rows]]
+        walkers = np.array([mover.expected(time_s) for mover in self.movers if mover.has_walked]).reshape(-1, 2)
+        on_team = find_teammates(hits[rows], *origin, team.discs, team.radii_m, walkers)
+        stays = np.ones(len(hits), np.bool_)
+        stays[rows[on_team]] = False
+        rows = rows[~on_team]
+        loose = hits[rows]
+        is_mapped = mapped[rows]
+
         movers = self.movers
-        self._follow_movers(scan, hits[rows], mapped[rows], team, np.isnan(free_m), is_out, time_s)
-        self.movers += find_emerged(self.movers, origin, hits[rows][~mapped[rows]], self.near_zone.walkers, time_s)
+        self._follow_movers(scan, loose, is_mapped, team, np.isnan(free_m), is_out, time_s)
+        self.movers += find_emerged(self.movers, origin, loose[~is_mapped], self.near_zone.walkers, time_s)
         self.near_zone.see(scan, *self._list_earlier_hits(movers), time_s)
 
         # All but teammates and walkers enter the grid.
@@ -208,7 +216,7 @@ class ScanMemory:
             hits,
             mapped,
             known,
-            loose=hits[rows],
+            loose=loose,
             things=self._remember(hits[stays & ~mapped & ~known & (away_m < NEAR_M)], scan, time_s),
             telling_rad=scan.angles_rad[tells],
             live_rad=scan.angles_rad[~is_dead],
@@ -247,7 +255,7 @@ class ScanMemory:
                 self.grid.forget_hits(0.5 * np.add(mover.first, mover.centre), WALKED_M, mover.found_s)
             elif mover not in self.movers and time_s <= mover.seen_s + SUSPECT_S + SWEEP_S:
                 hides = fails if mover.has_walked or not mover.stands else is_out
-                if hides[_find_rays(scan, np.array([mover.expected(time_s)]))[0]]:
+                if hides[find_aimed_rays(*scan.origin, scan.angles_rad, np.array([mover.expected(time_s)]))[0]]:
                     self.movers.append(mover)
 
     def _follow_behind(self, before: list[Mover], scan: Scanned, time_s: float) -> Floats:
@@ -256,14 +264,14 @@ class ScanMemory:
         paths = {one: one.foresee() for one in self._gone_behind + lost if time_s < one.moved_s + LINGERS_S}
         places = {one: path[self._is_at_rear(path, scan, self._rear_m)] for one, path in paths.items()}
         self._gone_behind = [one for one in places if len(places[one])]
-        return np.vstack([NOWHERE, *places.values()])
+        return np.concatenate([NOWHERE, *places.values()])
 
     def _list_earlier_hits(self, movers: list[Mover]) -> tuple[Floats, Floats]:
         """The hits (n, 2) of the previous sweep: on movers that have moved and are now missing, and on obstacles."""
         if (sweep := self.latest) is None:
             return NOWHERE, NOWHERE
         missing = (one.hits for one in movers if one.seen_s == sweep.time_s and one.moved_s > -math.inf)
-        return np.vstack([NOWHERE, *missing]), sweep.things[sweep.things[:, 2] == sweep.time_s, :2]
+        return np.concatenate([NOWHERE, *missing]), sweep.things[sweep.things[:, 2] == sweep.time_s, :2]
 
     def _find_cover(self, scan: Scanned, silent_s: Floats, is_out: Bools, walls: Floats, time_s: float) -> Floats:
         """Where (c, 2) failed rays may hide a walker who is no mover: anywhere along the suspect rays.
@@ -272,15 +280,18 @@ class ScanMemory:
         enter that floor from a position that was hidden. The floor in front of a dark piece of wall borders on no such
         position.
         """
-        cover = find_cover(scan.origin, scan.angles_rad, silent_s > SUSPECT_S, walls, self._followed_m)
-        if not (is_young := is_out & (silent_s <= SUSPECT_S)).any():
+        rays = *scan.origin, scan.angles_rad, scan.step_rad
+        cover = find_cover(*rays, silent_s > SUSPECT_S, walls, self._followed_m)
+        is_young = is_out & (silent_s <= SUSPECT_S)
+        if not (is_young.any() and len(floor := find_cover(*rays, is_out, walls, self._followed_m))):
             return cover
 
-        hidden = self.grid.find_hiding_places(scan.origin, self._followed_m + 2.0 * WALKED_M, time_s - SUSPECT_S)
-        hidden = hidden[find_clear(hidden, walls, BODY_M)]
-        floor = find_cover(scan.origin, scan.angles_rad, is_out, walls, self._followed_m)
         walked_m = BODY_M + WALKS_M_S * silent_s[is_young].max()
-        return np.vstack([cover, floor[find_near(floor, hidden[is_out[_find_rays(scan, hidden)]], walked_m)]])
+        hidden = self.grid.find_hiding_places(scan.origin, self._followed_m + 2.0 * WALKED_M, time_s - SUSPECT_S)
+        hidden = hidden[find_near(hidden, floor, walked_m)]
+        hidden = hidden[find_clear(hidden, walls, BODY_M)]
+        hidden = hidden[is_out[find_aimed_rays(*scan.origin, scan.angles_rad, hidden)]]
+        return np.concatenate([cover, floor[find_near(floor, hidden, walked_m)]])
 
     def _date(self, scan: Scanned, now_s: float) -> float:
         """When the last ray of a scan was measured. Notes how much older its first ray may be."""
@@ -303,7 +314,7 @@ class ScanMemory:
         if scan.hides_failures and reach_m:
             # The failure itself may be why no echo has come from as far as the scenario says.
             due_m = max(reach_m, (limits or BUILT_IN_SCANNER).reach_m)
-            ranges_m = explain_blanks(scan.origin, scan.angles_rad, ranges_m, walls, min(due_m, told_m))
+            ranges_m = explain_blanks(*scan.origin, scan.angles_rad, ranges_m, walls, min(due_m, told_m))
         return np.minimum(ranges_m, min(reach_m, told_m))
 
     def _remember(self, things: Floats, scan: Scanned, time_s: float) -> Floats:
@@ -325,7 +336,11 @@ class ScanMemory:
                 cells = np.round(2.0 * places[hidden] / SCATTER_M) @ (1.0, 1.0j)
                 stays[hidden[np.unique(cells, return_index=True)[1]]] = True
             earlier = earlier[stays]
-        return np.vstack([np.column_stack([things, np.full(len(things), time_s)]), earlier])
+
+        remembered = np.full((len(things) + len(earlier), 3), time_s)
+        remembered[: len(things), :2] = things
+        remembered[len(things) :] = earlier
+        return remembered
 
     def _is_at_rear(self, places: Floats, scan: Scanned, within_m: float) -> Bools:
         """Which positions (p, 2) are within a distance and outside the field of view. All False for a round robot."""
@@ -359,8 +374,3 @@ class ScanMemory:
         self.near_zone.shift(by)
         for mover in self.movers + self._gone_behind:
             mover.shift(by)
-
-
-def _find_rays(scan: Scanned, points: Floats) -> Ints:
-    """The ray (p,) that is aimed nearest to each of some points (p, 2)."""
-    return np.asarray(((points - scan.origin) @ [np.cos(scan.angles_rad), np.sin(scan.angles_rad)]).argmax(axis=1))

@@ -27,7 +27,7 @@ from agents.core.scanner_limits import BUILT_IN_SCANNER
 from agents.robot.perception.body import WALKS_M_S, SteeredBody
 from agents.robot.perception.command_log import CommandLog
 from agents.robot.perception.doorway import DoorWatch
-from agents.robot.perception.passers_by import DEPTH_M, LINGERS_S, WALKED_M, Mover, find_legs
+from agents.robot.perception.passers_by import LINGERS_S, WALKED_M, Mover, find_legs
 from agents.robot.perception.scan_memory import (
     DRIVER_S,
     FOLLOWED_M,
@@ -44,6 +44,7 @@ from planning.guard.limits import SILENT_S
 from planning.guard.scene import NOWHERE, Hazard, ScanScene, for_each
 from planning.local_grid.blank_rays import LEG_M, sample_gaps
 from planning.local_grid.obstacle_discs import Radii, find_shallow, list_guard_discs, list_pilot_discs
+from planning.mapping.hit_bodies import DEPTH_M
 from planning.mapping.moved_hits import find_near
 from planning.segments import NO_CAPSULES
 from planning.space import Space

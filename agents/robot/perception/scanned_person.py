@@ -22,13 +22,14 @@ from agents.belief.locating.shared_estimate import SharedEstimate
 from agents.belief.locating.walked_region import WalkedRegion
 from agents.core.briefing import Person
 from agents.robot.perception.body import WALKS_M_S
-from agents.robot.perception.passers_by import DEPTH_M, Mover
+from agents.robot.perception.passers_by import Mover
 from agents.robot.perception.scan_memory import Sweep
 from agents.robot.perception.scan_view import ScanView
 from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Bools, Floats
 from planning.guard.scene import Hazard, for_each
 from planning.local_grid.hidden_walker import HiddenWalker
+from planning.mapping.hit_bodies import DEPTH_M
 from protocol.messages import Point
 
 OVER_HEADS_M: Final = 1.0

@@ -24,12 +24,13 @@ import numpy as np
 
 from agents.belief.links.silences import SIGHTING_ERROR_M, wreck_radius_m
 from agents.core.briefing import RobotTraits
-from agents.robot.perception.passers_by import GAP_M, split, width_m
+from agents.robot.perception.passers_by import GAP_M, split
 from agents.robot.perception.scan_memory import FOLLOWED_M, Sweep
 from agents.robot.perception.scan_view import ScanView, find_blind
 from agents.robot.perception.vicinity import Vicinity
 from planning.arrays import Floats
 from planning.guard.scene import NOWHERE, Hazard, Scene
+from planning.mapping.hit_bodies import width_m
 from planning.mapping.moved_hits import find_near
 from planning.paths.polyline import distances, length, walk
 from planning.segments import NO_CAPSULES, find_clear

@@ -13,7 +13,7 @@ from typing import Final
 import numpy as np
 
 from agents.robot.perception.body import WALKS_M_S, SteeredBody
-from agents.robot.perception.passers_by import DEPTH_M, Mover
+from agents.robot.perception.passers_by import Mover
 from agents.robot.perception.scan_view import ScanView
 from agents.robot.perception.scene_maker import GATE_M, MindedPerson, Surroundings
 from agents.robot.perception.vicinity import Vicinity
@@ -30,6 +30,7 @@ from planning.arrays import Floats
 from planning.building import Gate
 from planning.environment.sight_across import LANDING_M
 from planning.guard.body import BodyState
+from planning.mapping.hit_bodies import DEPTH_M
 from planning.paths.geodesic_table import GeodesicTable
 from planning.space import Space
 from planning.steering.narrows import LANE_SPARE_M, Narrows

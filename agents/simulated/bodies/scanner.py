@@ -36,6 +36,8 @@ FAILS: Final = 0.04
 """The share of the ideal model's rays that fail, independently of each other."""
 
 _STEP_RAD: Final = math.tau / RAYS
+_NUMBERS: Final = np.arange(RAYS + 1.0)
+"""0, 1, 2 and so on. Slices of it count rays."""
 
 RayCast: TypeAlias = Callable[[Point, float, float], Floats]
 """Returns the true ranges (RAYS,), metres, from a position, the direction of the first ray, and the mission time."""
@@ -107,16 +109,16 @@ class SimulatedScanner:
         if count < missing <= count + 0.1 * RAYS:  # the robot's polls are not evenly spaced in time
             count = missing
 
-        turned_rad = math.remainder(heading_rad - self._heading_rad, math.tau) * np.arange(1, count + 1) / count
-        rays = len(self._rays) + np.arange(count) + np.rint((self._heading_rad + turned_rad) / _STEP_RAD).astype(int)
-        first_rad = self._random.uniform(0.0, _STEP_RAD)
+        turned_rad = math.remainder(heading_rad - self._heading_rad, math.tau) * _NUMBERS[1 : count + 1] / count
+        rays = len(self._rays) + _NUMBERS[:count] + np.rint((self._heading_rad + turned_rad) / _STEP_RAD)
+        first_rad = _STEP_RAD * self._random.random()
         sweep = np.empty((len(self._rays) + count, 8))
         sweep[:-count] = self._rays
         new = sweep[-count:]
-        new[:, 6] = self._cast(place, first_rad, now_s)[rays % RAYS]
+        new[:, 6] = self._cast(place, first_rad, now_s).take(rays.astype(int), mode="wrap")
         new[:, :5] = *pose(), *place, turned_rad[-1] / (now_s - self._looked_s)
         new[:, 5] = first_rad + _STEP_RAD * rays
-        new[:, 7] = now_s - period_s / RAYS * np.arange(count, 0, -1)
+        new[:, 7] = now_s - period_s / RAYS * _NUMBERS[count:0:-1]
 
         self._looked_s = now_s
         self._heading_rad = heading_rad
@@ -130,18 +132,18 @@ class SimulatedScanner:
         """Return the scan that a robot at ``place`` gets from the rays (n, 8) of a sweep."""
         limits = self._limits
         flaws = self._flaws
-        turning_rad_s, angles_rad, true_m, times_s = sweep[:, 4:].T
+        turning_rad_s, angles_rad, true_m, times_s = sweep[:, 4:].T.copy()
         ranges_m = np.maximum(true_m + self._random.normal(0.0, NOISE_M, len(sweep)), NOISE_M)
         ranges_m[ranges_m > limits.reach_m] = np.inf
         starts = self._space.project_all(sweep[:, :2], np.array(place))  # the robot may have crossed a gate meanwhile
-        x, y = starts.mean(axis=0).tolist()
+        x, y = (starts.sum(axis=0) / len(starts)).tolist()
 
         if flaws is None:
             ranges_m[self._random.random(len(sweep)) < FAILS] = np.nan
-            return Scanned((x, y), angles_rad.copy(), ranges_m, starts)
-        ranges_m[find_lost(flaws, sweep[:, 2:4], angles_rad, true_m, self._random)] = np.inf
+            return Scanned((x, y), angles_rad, ranges_m, starts)
+        ranges_m[find_lost(flaws, sweep[:, 2:4].copy(), angles_rad, true_m, self._random)] = np.inf
         first_deg = 0.5 if limits.sees_behind else 0.5 - 0.5 * limits.field_deg
-        bearings_rad: Floats = math.radians(first_deg) + _STEP_RAD * np.arange(len(sweep), dtype=np.float64)
+        bearings_rad: Floats = math.radians(first_deg) + _STEP_RAD * _NUMBERS[: len(sweep)]
         skewed_rad = angles_rad + flaws.skew_s * turning_rad_s
         age_s = now_s - float(times_s[0])
         return Scanned(

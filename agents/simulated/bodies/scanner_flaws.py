@@ -10,30 +10,13 @@ angle, the least ranges and all times are assumptions.
 
 from __future__ import annotations
 
-import math
 from typing import Final, NamedTuple
 
 import numpy as np
-from scipy.ndimage import maximum_filter1d, minimum_filter1d
-from scipy.special import ndtr
 
 from agents.core.scanner_limits import ScanModel
 from planning.arrays import Bools, Floats
-
-GRAZING: Final = 0.4
-"""Share of the remaining echoes that is lost where rays run along a surface."""
-
-LEG_RAYS = 31
-"""An object counts as a leg only if it is narrower than this number of rays."""
-
-LEG_BEFORE_M = 0.15
-"""Least distance by which a leg stands in front of its background."""
-
-LEG_WITHIN_M = 3.0
-"""Distance within which a leg loses only the share ``LEG_LOST`` of its echoes."""
-
-LEG_LOST = 0.03
-"""Share of the echoes that a near leg loses."""
+from planning.environment.lost_echoes import find_lost_echoes
 
 _PATCHES: Final = 127
 _DARKNESS: Final = np.random.default_rng(0).standard_normal((_PATCHES, _PATCHES))
@@ -79,19 +62,6 @@ def find_lost(
         ranges_m: (n,): their true lengths; infinite where they meet nothing.
         chance: the random generator for the flicker.
     """
-    away_m = np.clip(ranges_m, 1e-3, 1e3)
-    ends = origins.T + away_m * np.array([np.cos(angles_rad), np.sin(angles_rad)])
-    # The offset 1/π keeps walls off the borders between patches.
-    columns, rows = np.floor(ends / flaws.patch_m + 1 / math.pi).astype(np.int64) % _PATCHES
-
-    steps_m = np.abs(np.diff(away_m, prepend=math.inf, append=math.inf))
-    apart_m = math.radians(1.0) * away_m
-    facing = apart_m / np.hypot(apart_m, np.minimum(steps_m[:-1], steps_m[1:]))
-    kept = (1.0 + flaws.lost * np.expm1(-away_m / flaws.fades_m)) * (1.0 - GRAZING * (1.0 - facing) ** 2)
-
-    noise = chance.standard_normal(len(away_m))
-    darkness = (_DARKNESS[columns, rows] + flaws.flicker * noise) / math.hypot(1.0, flaws.flicker)
-    background_m = minimum_filter1d(maximum_filter1d(away_m, LEG_RAYS, mode="wrap"), LEG_RAYS, mode="wrap")
-    is_leg = away_m < np.minimum(background_m - LEG_BEFORE_M, LEG_WITHIN_M)
-    is_out_of_range = np.isinf(ranges_m) | (ranges_m < flaws.least_m)
-    return np.asarray(is_out_of_range | np.where(is_leg, ndtr(noise) < LEG_LOST, ndtr(darkness) > kept))
+    noise = chance.standard_normal(len(ranges_m))
+    model = flaws.patch_m, flaws.lost, flaws.fades_m, flaws.flicker, flaws.least_m
+    return find_lost_echoes(origins, angles_rad, ranges_m, noise, _DARKNESS, *model)

@@ -8,7 +8,8 @@ import shapely
 
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
-from planning.local_grid.grid import CELL_M, LocalGrid
+from planning.local_grid.cells import CELL_M
+from planning.local_grid.grid import LocalGrid
 
 ANGLES_RAD = np.radians(np.arange(360.0))
 

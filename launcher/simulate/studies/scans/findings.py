@@ -8,10 +8,10 @@ from collections.abc import Callable, Sequence
 import msgspec
 import numpy as np
 
-from agents.hardware.ray_watch import DEGREES, in_degrees
 from launcher.simulate.studies.scans.log import LaserLog
 from launcher.simulate.studies.scans.replay import Answer, Period, Replay
 from planning.arrays import Bools
+from planning.mapping.degrees import DEGREES, in_degrees
 
 
 class Slowing(msgspec.Struct, frozen=True):
