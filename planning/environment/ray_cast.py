@@ -46,7 +46,7 @@ def cast_rays(
         float(first_rad),
         count,
         float(reach_m),
-        np.require(walls, np.float64, "CW").reshape(-1, 4),
+        np.require(walls, np.float64, ("C", "W")).reshape(-1, 4),
         np.array(discs, dtype=np.float64, order="C").reshape(-1, 3),
         np.zeros(count) if after_m is None else after_m,
     )
