@@ -17,8 +17,9 @@ TARGET = np.array([2.0, 1.5])
 def follow_exactly() -> None:
     """Run the kernels of the tight set, for a target that moves."""
     tight = _tight_set()
-    _ = tight.farthest_point(TARGET), tight.centroid, tight.area_m2, tight.covariance
+    _ = tight.farthest_point(TARGET), tight.centroid, tight.area_m2, tight.covariance, tight.corners
     tight.contains(TARGET[None])
+    tight.split(0.01)
     tight.include(deepcopy(tight))
 
 

@@ -324,6 +324,50 @@ def total_area(pieces: Floats, counts: Ints) -> float:
 
 
 @kernel
+def list_corners(pieces: Floats, counts: Ints, x: float, y: float) -> tuple[Floats, Ints]:
+    """The vertices (n, 2) of all pieces, shifted by (x, y), and the row (m + 1,) at which each piece begins."""
+    starts = np.empty(len(counts) + 1, dtype=np.int64)
+    starts[0] = 0
+    for i in range(len(counts)):
+        starts[i + 1] = starts[i] + counts[i]
+
+    corners = np.empty((starts[len(counts)], 2))
+    for i in range(len(counts)):
+        for k in range(counts[i]):
+            corners[starts[i] + k, 0] = pieces[i, k, 0] + x
+            corners[starts[i] + k, 1] = pieces[i, k, 1] + y
+    return corners, starts
+
+
+@kernel
+def label_parts(pieces: Floats, counts: Ints, gap_m: float) -> Ints:
+    """For each piece, the first piece (m,) of its *part*. O(m²).
+
+    Two pieces belong to one part if their bounding boxes are at most ``gap_m`` apart along both axes.
+    """
+    low = np.empty((len(counts), 2))
+    high = np.empty((len(counts), 2))
+    labels = np.empty(len(counts), dtype=np.int64)
+    for i in range(len(counts)):
+        labels[i] = i
+        for axis in range(2):
+            low[i, axis] = high[i, axis] = pieces[i, 0, axis]
+            for k in range(counts[i]):
+                low[i, axis] = min(low[i, axis], pieces[i, k, axis])
+                high[i, axis] = max(high[i, axis], pieces[i, k, axis])
+
+        for j in range(i):
+            apart_x = max(low[i, 0] - high[j, 0], low[j, 0] - high[i, 0])
+            apart_y = max(low[i, 1] - high[j, 1], low[j, 1] - high[i, 1])
+            if labels[j] != labels[i] and max(apart_x, apart_y) <= gap_m:
+                earlier = min(labels[i], labels[j])
+                later = max(labels[i], labels[j])
+                for k in range(later, i + 1):
+                    labels[k] = earlier if labels[k] == later else labels[k]
+    return labels
+
+
+@kernel
 def contains(pieces: Floats, counts: Ints, points: Floats) -> NDArray[np.bool_]:
     """Which points (k, 2) are in a piece."""
     inside = np.zeros(len(points), dtype=np.bool_)

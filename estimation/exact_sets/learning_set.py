@@ -29,11 +29,7 @@ TOUCH_M: Final = 0.01
 
 def middle_of(held: TightSet) -> Middle | None:
     """Centroid and covariance of a set; None before its first range."""
-    if not held.started:
-        return None
-    x, y = held.centroid.tolist()
-    (xx, xy), (_, yy) = held.covariance.tolist()
-    return Middle(x, y, xx, xy, yy)
+    return Middle(*held.middle) if held.started else None
 
 
 def middle_to_begin(held: TightSet, known: LearnedBounds) -> Middle | None:
@@ -47,7 +43,7 @@ def middle_to_begin(held: TightSet, known: LearnedBounds) -> Middle | None:
     """
     if known.common is not None or not held.started:
         return None
-    parts = _parts(held)
+    parts = held.split(TOUCH_M)
     if len(parts) > 1 and known.counted < WINDOW:
         return None
     return middle_of(max(parts, key=lambda part: part.area_m2))
@@ -63,29 +59,7 @@ def freed(held: TightSet, known: LearnedBounds) -> LearnedBounds:
     common = known.common
     if common is None or not common.is_vague or not held.started or held.contains(common.mean[:2]):
         return known
-    return replace(known, common=None) if len(_parts(held)) > 1 else known
-
-
-def _parts(held: TightSet) -> list[TightSet]:
-    """The parts of a set whose bounding boxes lie apart. O(m²) for m pieces."""
-    corners, starts = held.corners
-    low = np.minimum.reduceat(corners, starts[:-1])
-    high = np.maximum.reduceat(corners, starts[:-1])
-    reach = np.all(low[:, None] <= high + TOUCH_M, axis=2)
-    touch = reach & reach.T
-
-    left = np.ones(len(low), dtype=np.bool_)
-    parts = []
-    while left.any():
-        part = touch[np.argmax(left)]
-        while (more := touch[part].any(axis=0)).sum() > part.sum():
-            part = more
-        if part.all():
-            return [held]
-        left &= ~part
-        parts.append(deepcopy(held))
-        parts[-1].keep(part)
-    return parts
+    return replace(known, common=None) if len(held.split(TOUCH_M)) > 1 else known
 
 
 class LearningSet:

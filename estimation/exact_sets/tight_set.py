@@ -24,6 +24,7 @@ For a moving target, every step bounds the disc of the move by a polygon, and ma
 from __future__ import annotations
 
 import math
+from copy import deepcopy
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
@@ -106,7 +107,6 @@ class _Union:
 
 
 _NO_ANNULI = np.empty((0, 4))
-_VERTICES = np.arange(MOST_VERTICES)
 
 
 class _Polygons:
@@ -290,6 +290,21 @@ class TightSet:
         rule = self._rejecting()
         rule.reset(_Union(pieces, counts, union.checked[which], union.annuli, area), rule.rejections)
 
+    def split(self, gap_m: float) -> list[TightSet]:
+        """The parts of the set whose pieces have bounding boxes more than ``gap_m`` apart. O(m²) for m pieces.
+
+        Raises:
+            NothingMeasured: there is no set yet.
+        """
+        labels = convex_pieces.label_parts(self._union.pieces, self._union.counts, gap_m)
+        if len(firsts := sorted(set(labels.tolist()))) == 1:
+            return [self]
+
+        parts = [deepcopy(self) for _ in firsts]
+        for part, first in zip(parts, firsts, strict=True):
+            part.keep(labels == first)
+        return parts
+
     def include(self, other: TightSet) -> None:
         """Add the positions of another set, so that the target may be in either.
 
@@ -303,12 +318,17 @@ class TightSet:
         others = other._union
         shared = (mine.annuli[:, None] == others.annuli).all(axis=2).any(axis=1)
         both = _Polygons().join([mine, others], mine.annuli[shared])
+        self._rejecting().reset(_merged(both, MERGE_SHARE_JOINED))
 
-        m = convex_pieces.merge_any(both.pieces, both.counts, both.checked, len(both.counts), MERGE_SHARE_JOINED)
-        pieces = both.pieces[:m].copy()
-        counts = both.counts[:m].copy()
-        area = convex_pieces.total_area(pieces, counts)
-        self._rejecting().reset(_Union(pieces, counts, both.checked[:m].copy(), both.annuli, area))
+    def coarsen(self, share: float) -> None:
+        """Replace any two pieces by their convex hull, as long as the area grows by less than a share. O(m²).
+
+        Raises:
+            NothingMeasured: there is no set yet.
+            ValueError: outliers are not handled by "reject".
+        """
+        rule = self._rejecting()
+        rule.reset(_merged(self._union, share), rule.rejections)
 
     def snapshot(self) -> TightSnapshot:
         """The whole state of the set, so that another peer can go on with exactly this set.
@@ -365,23 +385,25 @@ class TightSet:
         return self._union.area
 
     @property
-    def _moments(self) -> Floats:
-        return convex_pieces.moments(self._union.pieces, self._union.counts)
+    def middle(self) -> tuple[float, float, float, float, float]:
+        """The x and y of the :attr:`centroid`, and xx, xy and yy of the :attr:`covariance`."""
+        union = self._union
+        total = convex_pieces.moments(union.pieces, union.counts)
+        _, x, y, xx, xy, yy = (total / total[0]).tolist()
+        first_x, first_y = union.pieces[0, 0].tolist()
+        origin_x, origin_y = self._origin or (0.0, 0.0)
+        return x + first_x + origin_x, y + first_y + origin_y, xx - x * x, xy - x * y, yy - y * y
 
     @property
     def centroid(self) -> Floats:
         """(2,) float, metres, map frame: the centre of area. Raises NothingMeasured before the first range."""
-        total = self._moments
-        centroid: Floats = total[1:3] / total[0] + self._union.pieces[0, 0] + np.asarray(self._origin)
-        return centroid
+        return np.array(self.middle[:2])
 
     @property
     def covariance(self) -> Floats:
         """(2, 2) float, m², of a point spread evenly over the set. Raises NothingMeasured before the first range."""
-        total = self._moments
-        mean = total[1:3] / total[0]
-        covariance: Floats = total[[[3, 4], [4, 5]]] / total[0] - np.outer(mean, mean)
-        return covariance
+        _, _, xx, xy, yy = self.middle
+        return np.array([[xx, xy], [xy, yy]])
 
     @property
     def polygons(self) -> tuple[Floats, ...]:
@@ -403,9 +425,7 @@ class TightSet:
         The corners of polygon i are the rows from offset i up to offset i + 1.
         """
         union = self._union
-        starts = np.zeros(len(union.counts) + 1, dtype=np.int64)
-        union.counts.cumsum(out=starts[1:])
-        return union.pieces[union.counts[:, None] > _VERTICES] + np.asarray(self._origin), starts
+        return convex_pieces.list_corners(union.pieces, union.counts, *self._origin or (0.0, 0.0))
 
     def contains(self, points: ArrayLike) -> NDArray[np.bool_]:
         """Which points are in the set.
@@ -426,6 +446,15 @@ class TightSet:
         vertices = np.concatenate(self.polygons)
         point: Floats = vertices[np.argmax(np.hypot(*(vertices - np.asarray(start, dtype=np.float64)).T))]
         return point
+
+
+def _merged(union: _Union, share: float) -> _Union:
+    """A union in which any two pieces are merged if their hull adds less than a share of area."""
+    pieces = union.pieces.copy()
+    counts = union.counts.copy()
+    checked = union.checked.copy()
+    m = convex_pieces.merge_any(pieces, counts, checked, len(counts), share)
+    return _Union(pieces[:m], counts[:m], checked[:m], union.annuli, convex_pieces.total_area(pieces[:m], counts[:m]))
 
 
 def _is_convex(corners: Floats) -> bool:

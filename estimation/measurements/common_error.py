@@ -305,20 +305,19 @@ class CommonError:
 
         # A lasting error counts as noise only for offset and scale, because there it does not average out.
         lasting = (CHECKED_LASTING_RANGES if checked else LASTING_RANGES) * LASTING_M**2
-        observed = abs(jacobian[4:] @ cross_covariance[4:])
-        common_variance = jacobian[4:] @ covariance[4:, 4:] @ jacobian[4:]
-        is_blind = checked and observed < LEAST_OBSERVED_SHARE * common_variance and self._is_at_rest()
+        is_blind = checked and _observes_little(covariance, jacobian, cross_covariance) and self._is_at_rest()
         gain[4:] = cross_covariance[4:] / ((variance + lasting) * inflation) if learns and not is_blind else 0.0
 
-        i_minus_kh = _IDENTITY - np.outer(gain, jacobian)
-        noise = (self.scatter_m2 + variance * (inflation - 1.0)) * np.outer(gain, gain)
-        noise[4:, 4:] += lasting * inflation * np.outer(gain[4:], gain[4:])
+        i_minus_kh = _IDENTITY - gain[:, None] * jacobian
+        gains = gain[:, None] * gain
+        noise = (self.scatter_m2 + variance * (inflation - 1.0)) * gains
+        noise[4:, 4:] += lasting * inflation * gains[4:, 4:]
         return CommonError(
             time_s,
             mean + gain * innovation_m,
             i_minus_kh @ covariance @ i_minus_kh.T + noise,
             max(scatter_m2, LEAST_SCATTER_M**2),
-            (*self.remainders, Remainder(distance_m, residual_m * share, share))[-KEPT_RANGES:],
+            (*self.remainders[1 - KEPT_RANGES :], Remainder(distance_m, residual_m * share, share)),
             surprises,
         )
 
@@ -365,9 +364,12 @@ class CommonError:
 
     def is_lost(self, middle: Middle) -> bool:
         """Whether the filter's position is almost certainly outside a feasible set, so that it has lost the target."""
-        away = self.mean[:2] - middle[:2]
-        spread = self.covariance[:2, :2] + np.array([[middle.xx, middle.xy], [middle.xy, middle.yy]])
-        return bool(away @ np.linalg.solve(spread + LEAST_SCATTER_M**2 * np.eye(2), away) > CERTAIN_SIGMAS**2)
+        x = float(self.mean[0]) - middle.x
+        y = float(self.mean[1]) - middle.y
+        xx = float(self.covariance[0, 0]) + middle.xx + LEAST_SCATTER_M**2
+        xy = float(self.covariance[0, 1]) + middle.xy
+        yy = float(self.covariance[1, 1]) + middle.yy + LEAST_SCATTER_M**2
+        return yy * x * x - 2.0 * xy * x * y + xx * y * y > CERTAIN_SIGMAS**2 * (xx * yy - xy * xy)
 
     def outline(self, time_s: float, speed_m_s: float) -> Floats:
         """Points on the ellipse in which the target almost certainly is at a time: (8, 2) float, metres."""
@@ -459,6 +461,15 @@ _CIRCLE: Final = np.array([(math.cos(turn), math.sin(turn)) for turn in np.arang
 """(8, 2): evenly spaced points on the unit circle."""
 
 
+def _observes_little(covariance: Floats, jacobian: Floats, cross_covariance: Floats) -> bool:
+    """Whether a range observes less than :data:`LEAST_OBSERVED_SHARE` of the common error."""
+    distance_m = float(jacobian[5])
+    with_offset, with_scale = cross_covariance[4:].tolist()
+    (offset_variance, cross), (_, scale_variance) = covariance[4:, 4:].tolist()
+    common_variance = offset_variance + 2.0 * cross * distance_m + scale_variance * distance_m**2
+    return bool(abs(with_offset + distance_m * with_scale) < LEAST_OBSERVED_SHARE * common_variance)
+
+
 @lru_cache(maxsize=1)  # `doubts` and then `follow` predict the same range
 def _predicted(
     before: CommonError, time_s: float, anchor: tuple[float, float], speed_m_s: float
@@ -472,8 +483,8 @@ def _predicted(
     x = float(mean[0]) - anchor[0]
     y = float(mean[1]) - anchor[1]
     distance_m = max(math.hypot(x, y), LEAST_SCATTER_M)
-    across = np.array([-y, x]) / distance_m
-    bend_m = 0.5 * float(across @ covariance[:2, :2] @ across) / distance_m
+    (xx, xy), (yx, yy) = covariance[:2, :2].tolist()
+    bend_m = 0.5 * (y * y * xx - x * y * (xy + yx) + x * x * yy) / distance_m**3
     jacobian = np.array([x / distance_m, y / distance_m, 0.0, 0.0, 1.0, distance_m])
     spread = max(float(jacobian @ covariance @ jacobian), 0.0) + 2.0 * bend_m**2
     return mean, covariance, jacobian, distance_m + bend_m, bend_m, spread

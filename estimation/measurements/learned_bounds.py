@@ -204,7 +204,10 @@ class LearnedBounds:
         return 0.5 * (min(usual) + max(usual)) if usual else _middle(span)
 
     def _own_span(self, radio: str) -> Span:
-        return next((span for name, span in self.spans if name == radio), Span(-self.bound_m, self.bound_m))
+        for name, span in self.spans:
+            if name == radio:
+                return span
+        return Span(-self.bound_m, self.bound_m)
 
     def read(
         self, radio: str, range_m: float, bound_m: tuple[float, float], in_sight: bool | None = None

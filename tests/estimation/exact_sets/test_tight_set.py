@@ -271,3 +271,25 @@ def test_two_parts_of_a_set_are_joined_in_few_pieces_and_lose_nothing(seed):
     assert near.contains(places)[in_either].all()
     assert near.area_m2 <= 1.1001 * area_m2
     assert len(near.polygons) < parts
+
+
+def _mirror_images() -> TightSet:
+    tight = TightSet()
+    for anchor in ((10.0, 5.0), (16.0, 5.0)):
+        tight.measure(anchor, 5.0, 0.4)
+    return tight
+
+
+def test_a_coarser_set_has_fewer_pieces_and_contains_the_finer_one() -> None:
+    fine = _mirror_images()
+    coarse = _mirror_images()
+    coarse.coarsen(0.05)
+    assert len(coarse.polygons) < len(fine.polygons)
+    assert coarse.contains(fine.corners[0]).all()
+    assert coarse.area_m2 <= 1.05 * fine.area_m2
+
+
+def test_a_target_and_its_mirror_image_are_two_parts_unless_the_gap_is_ignored() -> None:
+    tight = _mirror_images()
+    assert sorted(round(part.centroid[1]) for part in tight.split(0.01)) == [1, 9]
+    assert tight.split(10.0) == [tight]
