@@ -121,6 +121,33 @@ def propose_chains() -> None:
     view_points(weights, np.full(len(weights), 1.0 / len(weights)))
 
 
+def sum_up_samples() -> None:
+    """Describe a region by samples, and sum up some particles and goals."""
+    from planning.samples.clouds import cluster, find_centre, find_medoid, measure_from, spread_out
+    from planning.samples.goals import choose_goals, sum_passing
+    from planning.samples.particles import find_agreeing, interpolate, scatter, turn
+    from planning.samples.rings import lay_grid, simplify_ring
+
+    ring = POINTS[[0, 1, 3, 0]]
+    simplify_ring(ring, 0.01)
+    lay_grid(ring, np.array([len(ring)]), 1.0)
+
+    lengths = measure_from(0.0, 0.0, POINTS)
+    spread_out(POINTS, 2)
+    find_centre(POINTS)
+    find_medoid(POINTS, takes_roots=False)
+    cluster(POINTS, 2)
+    scatter(0.0, 0.0, 1.0, POINTS, 1.0)
+    turn(POINTS, lengths, lengths)
+    interpolate(np.zeros((2, 2, 2)), 0, 0.5)
+    find_agreeing(POINTS, np.ones((1, 4)), 0.5)
+
+    between = np.ones((len(POINTS), len(POINTS)))
+    between.flags.writeable = False
+    choose_goals(0, 2, lengths, lengths, between)
+    sum_passing(lengths, lengths, between, 0.5)
+
+
 def weigh_moves() -> None:
     """Evaluate some moves, and the costs of the chains after them."""
     from planning.environment.places_in_view import visible_places
@@ -534,6 +561,8 @@ PARTS: Final = {
     "maps": (_rooms,),
     # for a team whose relays stand at points
     "mission": (look, find_ways, weigh_moves, time_sight, check_view, pass_walls, measure_paths, search_places),
+    # for a team that estimates where a person is, or forecasts where they go
+    "samples": (sum_up_samples,),
     # for such a team, if its robots steer themselves
     "steering": (roll_out_motions, stop_in_time),
     # for such a team, if it drives in the certified stages of the thesis

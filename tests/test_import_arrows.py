@@ -28,6 +28,7 @@ MAY_USE = {
     "planning/cells": "planning planning/environment",
     "planning/paths": "planning planning/environment",
     "planning/trees": "planning",
+    "planning/samples": "planning planning/environment",
     "planning/radio": "planning planning/environment",
     "planning/links": "planning planning/environment planning/radio",
     "planning/world": "planning planning/environment planning/mapping planning/placements",
@@ -69,7 +70,7 @@ MAY_USE = {
     " protocol/messages",
     "agents/belief": "estimation/exact_sets estimation/measurements estimation/steps planning/certificate"
     " planning/environment planning/links planning/local_grid planning/mapping planning/paths planning/radio"
-    " planning/readiness planning/scheduling planning/world protocol protocol/buses protocol/carrying"
+    " planning/readiness planning/samples planning/scheduling planning/world protocol protocol/buses protocol/carrying"
     " protocol/election protocol/messages protocol/orders protocol/tree",
     "agents/robot": "planning/environment planning/guard planning/links planning/local_grid planning/mapping"
     " planning/paths planning/steering planning/world protocol/messages",

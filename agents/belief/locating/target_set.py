@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import math
 from dataclasses import dataclass
+from itertools import accumulate
 from typing import Final
 
 import numpy as np
 import shapely
 
 from planning.arrays import Floats
+from planning.samples.clouds import find_centre, spread_out
+from planning.samples.rings import lay_grid, simplify_ring
 from protocol.messages import Point
 
 MOST_CORNERS: Final = 40
@@ -33,10 +36,6 @@ counts as a failure."""
 
 SIMPLER_M: Final = 0.01
 """Tolerance by which the outline is simplified before it is sampled and drawn."""
-
-WIDE_M: Final = 500.0
-"""In a region wider than this, each part gets a grid of its own. With a single grid, nearly all points would fall
-between the parts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,66 +71,44 @@ def describe(region: shapely.Geometry) -> TargetSet:
 
     Complexity: O(n²) for n samples, of which there are some dozens.
     """
-    simple = shapely.simplify(region, SIMPLER_M)
-    outlines = [
-        shapely.get_coordinates(ring)[:-1]
-        for part in shapely.get_parts(simple)
-        if isinstance(part, shapely.Polygon)
-        for ring in (part.exterior, *part.interiors)
-    ]
+    parts = [region] if isinstance(region, shapely.Polygon) else shapely.get_parts(region).tolist()
+    areas_m2: list[float] = shapely.area(parts).tolist()
+    least_m2 = SLIVER_SHARE * max(areas_m2)
+    likely_m2 = sum(area_m2 for area_m2 in areas_m2 if area_m2 >= least_m2)
+    pitch_m = max(math.sqrt(likely_m2 / GRID_POINTS), LEAST_SPACING_M)
 
-    likely = _without_slivers(simple)
-    corners = np.array(sorted(set(_points(shapely.get_coordinates(likely)))))  # `np.unique` takes ten times as long
-    samples = np.concatenate([_spread(corners, MOST_CORNERS), _grid(likely)])
-    between = np.hypot(*(samples[:, None] - samples[None]).transpose(2, 0, 1))
+    # Slivers get an outline, but no samples. They arise where the error bound of a range reaches through a thin wall.
+    outlines: list[Floats] = []
+    corners: list[Floats] = []
+    grids: list[Floats] = []
+    for part, area_m2 in zip(parts, areas_m2, strict=True):
+        if area_m2 > 0.0:
+            rings = _list_rings(part)
+            outlines += (simple := [simplify_ring(ring, SIMPLER_M) for ring in rings])
+            if area_m2 >= least_m2:
+                corners += simple
+                grids.append(lay_grid(np.concatenate(rings), np.array([*accumulate(map(len, rings))]), pitch_m))
+
+    edge = np.concatenate(corners) if corners else shapely.get_coordinates(region)
+    if len(edge) > MOST_CORNERS:
+        edge = edge[spread_out(edge, MOST_CORNERS)]
+    samples = np.concatenate([edge, *grids])
     places = _points(samples)
 
     return TargetSet(
         time_s=math.nan,
-        center=places[int(np.argmin(between.max(axis=1)))],
+        center=places[find_centre(samples)],
         samples=places,
         rings=tuple(map(_points, outlines)),
-        area_m2=float(shapely.area(region)),
+        area_m2=sum(areas_m2),
         newest_s=math.nan,
     )
 
 
-def _without_slivers(region: shapely.Geometry) -> shapely.Geometry:
-    """The region without its slivers. They arise where the error bound of a range reaches through a thin wall."""
-    parts = shapely.get_parts(region)
-    if len(parts) == 1:
-        return region
-    areas_m2 = shapely.area(parts)
-    return shapely.union_all(parts[areas_m2 >= SLIVER_SHARE * areas_m2.max()])
-
-
-def _spread(points: Floats, most: int) -> Floats:
-    """At most ``most`` of the points: the first, then repeatedly the one farthest from the points taken."""
-    if len(points) <= most:
-        return points
-    taken = [0]
-    x, y = points.T
-    away = np.full(len(points), math.inf)
-    while len(taken) < most:
-        np.minimum(away, np.hypot(x - x[taken[-1]], y - y[taken[-1]]), out=away)
-        taken.append(int(away.argmax()))
-    return points[taken]
-
-
-def _grid(region: shapely.Geometry) -> Floats:
-    """Points of a square grid inside the region."""
-    pitch = max(math.sqrt(float(shapely.area(region)) / GRID_POINTS), LEAST_SPACING_M)
-    x0, _, x1, _ = shapely.bounds(region).tolist()
-    if x1 - x0 > WIDE_M and len(parts := shapely.get_parts(region)) > 1:
-        return np.concatenate([_lay_grid(part, pitch) for part in parts])
-    return _lay_grid(region, pitch)
-
-
-def _lay_grid(region: shapely.Geometry, pitch: float) -> Floats:
-    x0, y0, x1, y1 = shapely.bounds(region).tolist()
-    across, up = (np.arange(low + 0.5 * pitch, high, pitch) for low, high in ((x0, x1), (y0, y1)))
-    grid = np.column_stack([np.repeat(across, len(up)), np.tile(up, len(across))])
-    return grid[shapely.contains_xy(region, grid[:, 0], grid[:, 1])]
+def _list_rings(polygon: shapely.Polygon) -> list[Floats]:
+    """The closed rings (n, 2) of a polygon, the outer one first."""
+    rings = shapely.get_rings(polygon) if shapely.get_num_interior_rings(polygon) else [polygon]
+    return [shapely.get_coordinates(ring) for ring in rings]
 
 
 def _points(places: Floats) -> tuple[Point, ...]:
