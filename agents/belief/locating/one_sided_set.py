@@ -32,9 +32,11 @@ from agents.belief.locating.walkable_ground import WalkableGround, widened
 from agents.belief.locating.walked_region import WalkedRegion
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
+from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.visible_region import visible_region
+from planning.samples.clouds import measure_from
 from protocol.messages import Point
 
 CACHE_SIZE: Final = 1024
@@ -75,6 +77,9 @@ ranges were misfits."""
 
 MISFIT_MASK = 0xFFFF
 """Bit mask that keeps the last sixteen ranges in :attr:`RangedRegion.misfits`."""
+
+_OUTWARDS: Final = np.array([-1.0, -1.0, 1.0, 1.0])
+"""The directions in which the bounds of a box move when it grows."""
 
 _SIDES: Final = 48
 _CIRCLE: Final = np.array([(math.cos(n * math.tau / _SIDES), math.sin(n * math.tau / _SIDES)) for n in range(_SIDES)])
@@ -176,13 +181,13 @@ class OneSidedSteps:
         """Remove the positions from a region that are too near to the anchor to agree with a range."""
         least_m = range_m - bound_m - self._longer_m
         moved_m = max(bound_m - self._stated_m, 0.0)
-        if least_m <= 0.0 or not shapely.dwithin(shape, shapely.points(anchor), least_m):
+        if least_m <= 0.0 or (nearest_m := shapely.distance(shape, shapely.points(anchor))) > least_m:
             return shape
 
         # The nearest positions are excluded even if they are hidden, because walls add at most WALLS_M.
-        if least_m > WALLS_M and shapely.dwithin(shape, shapely.points(anchor), least_m - WALLS_M):
+        if nearest_m < least_m - WALLS_M:
             shape = areas(shapely.difference(shape, disc(anchor, least_m - WALLS_M)))
-        if (least_m := min(least_m, clear_m - moved_m)) <= 0.0:
+        if (least_m := min(least_m, clear_m - moved_m)) <= nearest_m or shapely.is_empty(shape):
             return shape
 
         # In the rest of the disc, only positions that the radio surely sees are excluded.
@@ -190,19 +195,33 @@ class OneSidedSteps:
         if math.dist(anchor, (x, y)) > self._margin_m + SIMPLER_M:
             return shape  # the radio is in unexplored space, whose walls nobody knows
         seen = visible_region(self._certain, (x, y))
-        if not shapely.intersects(seen, shape):
-            return shape
-        inner = disc(anchor, least_m)
-        near = areas(shapely.intersection(shape, inner))
-        if shapely.is_empty(near):
-            return shape
+        excluded = self._find_excluded(seen, shapely.bounds(shape), anchor, least_m, moved_m)
+        return shape if shapely.is_empty(excluded) else areas(shapely.difference(shape, excluded))
 
-        # The person may have answered from a hidden position, and have stepped into sight since.
-        answered = self._room.free_part(
-            shapely.box(*(shapely.bounds(near) + moved_m * np.array([-1.0, -1.0, 1.0, 1.0])))
-        )
-        hidden = shapely.difference(areas(answered), shapely.buffer(seen, self._margin_m + SIMPLER_M, quad_segs=2))
-        return areas(shapely.difference(shape, shapely.difference(inner, widened(hidden, moved_m))))
+    def _find_excluded(
+        self, seen: shapely.Geometry, box: Floats, anchor: Point, least_m: float, moved_m: float
+    ) -> shapely.Geometry:
+        """The positions near an anchor that the person cannot have walked to from a hidden position.
+
+        Args:
+            seen: what the radio sees in the certain map. It also sees all positions within the margin of that.
+            box: (4,): the west, south, east and north bounds of the positions that matter.
+            anchor: the position of the radio.
+            least_m: the distance within which positions count as near.
+            moved_m: how far the person may have walked since they answered.
+        """
+        margin_m = self._margin_m + SIMPLER_M
+        around = box + max(margin_m, moved_m) * _OUTWARDS
+
+        # A short step from a hidden position ends within the margin, and leaves the rest of the margin.
+        if (rest_m := min(margin_m - moved_m, 0.5 * least_m)) > 0.0:
+            inner = shapely.clip_by_rect(disc(anchor, least_m - rest_m), *around.tolist())
+            return shapely.buffer(shapely.intersection(seen, inner), rest_m, quad_segs=2)
+
+        # A longer step leads farther into sight, but not from inside a wall.
+        answered = areas(self._room.free_part(shapely.box(*around)))
+        hidden = shapely.difference(answered, shapely.buffer(seen, margin_m, quad_segs=2))
+        return shapely.difference(disc(anchor, least_m), widened(hidden, moved_m))
 
     def _walk(self, held: RangedRegion, distance_m: float) -> shapely.Geometry:
         if distance_m > LONG_WALK_M:
@@ -294,6 +313,11 @@ class OneSidedSet:
             self.walked_m = 0.0
 
     @property
+    def started(self) -> bool:
+        """Whether the set has taken a range."""
+        return self.held is not None
+
+    @property
     def region(self) -> shapely.Geometry | None:
         """All feasible positions of the person's centre; None before the first range."""
         return None if self.held is None else self._sight.one_sided.walk(self.held, self.walked_m)
@@ -322,12 +346,12 @@ class OneSidedSet:
 
 def disc(centre: Point, radius_m: float) -> shapely.Geometry:
     """A polygon whose corners lie on a circle."""
-    return shapely.Polygon(radius_m * _CIRCLE + centre)
+    return shapely.polygons(radius_m * _CIRCLE + centre)
 
 
 def within_disc(shape: shapely.Geometry, centre: Point, radius_m: float) -> shapely.Geometry:
     """The part of a region within a distance of a position, and a little more."""
-    if np.hypot(*(shapely.get_coordinates(shape) - centre).T).max() <= radius_m:
+    if measure_from(*centre, shapely.get_coordinates(shape)).max() <= radius_m:
         return shape
     return areas(shapely.intersection(shape, disc(centre, AROUND * radius_m)))
 

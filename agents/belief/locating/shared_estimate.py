@@ -16,6 +16,7 @@ import math
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Final
 
 import numpy as np
@@ -319,8 +320,13 @@ class SharedEstimate:
 
     def target(self, now_s: float) -> TargetSet | None:
         """Where the person may be, as far as this peer knows; None before the first range."""
-        sketch = self.state_at(now_s).sketch
-        return None if sketch is None else replace(sketch, time_s=now_s, newest_s=self.newest_s)
+        find_target = self.defer_target(now_s)
+        return None if find_target is None else find_target()
+
+    def defer_target(self, now_s: float) -> Callable[[], TargetSet] | None:
+        """A function that computes the present :meth:`target` when it is called; None before the first range."""
+        state = self.state_at(now_s)
+        return partial(_sketch, state, now_s, self.newest_s) if state.started else None
 
     def recent_target(self, now_s: float) -> TargetSet | None:
         """As :meth:`target`, but a robot that obeys another peer may get the recorded set, to save processor time."""
@@ -514,3 +520,10 @@ class SharedEstimate:
             said = [range_to_wire(held[record]) for record in owed if record in held]
             if said:
                 yield Publish(Ranges(ranges=tuple(said), agent=self.agent))
+
+
+def _sketch(state: PersonSet, time_s: float, newest_s: float) -> TargetSet:
+    """Samples and outlines of a set that has taken a range, with the set's time and that of its newest range."""
+    sketch = state.sketch
+    assert sketch is not None
+    return replace(sketch, time_s=time_s, newest_s=newest_s)

@@ -40,7 +40,7 @@ from estimation.measurements.range_log import TimedRange
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.piece_distance import JoinedPolygons, distances_to_view
-from planning.environment.visible_region import seen_from_near, visible_region
+from planning.environment.visible_region import look_from_near, seen_from_near, visible_region
 from protocol.messages import Point, RangeBase
 
 KEPT_REGIONS: Final = 512
@@ -66,6 +66,10 @@ KEPT_BASES: Final = 16
 
 STRIDE_M: Final = 0.5
 """A walk is computed in steps of this length, short enough not to lead through walls."""
+
+COARSER_SHARE: Final = 0.02
+"""Before pieces are joined into a region, they merge where their hull adds less than this share of their area. That
+halves their number. Later ranges cut the pieces as they were, so the excess does not add up."""
 
 HIDDEN_M: Final = 0.5
 """Extra margin for a range that may have passed a wall. The set then keeps pieces that are this much farther from the
@@ -136,9 +140,10 @@ class AgentSight:
         """Position → everything that is seen from there, or from anywhere within the pose error."""
         self.step = lru_cache(maxsize=KEPT_STEPS)(self._step)
         """Set and step → the next set."""
-        self.clip = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.clip(held.polygons))
-        """Tight set → its part in free space."""
-        self._pieces = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.unclipped(held.corners))
+        coarse = lru_cache(maxsize=KEPT_WALKS)(_coarsened)
+        self.clip = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.clip(coarse(held).polygons))
+        """Tight set → its part in free space, and a little more."""
+        self._pieces = lru_cache(maxsize=KEPT_WALKS)(lambda held: self.ground.unclipped(coarse(held).corners))
         self._strides = lru_cache(maxsize=KEPT_WALKS)(self._follow)
         self.walk = lru_cache(maxsize=KEPT_WALKS)(self._walk)
         """Sighting and length → where the person can be after a walk of at most this length from there."""
@@ -229,18 +234,36 @@ class AgentSight:
         corners = shapely.get_coordinates(region)
         if self._distances_m(seen.anchor, (corners, np.arange(len(corners) + 1)), seen.slack_m).max() <= seen.slack_m:
             return region  # at most the narrow shadow of a pillar could be left out
-        in_sight = shapely.intersection(region, widened(self.region(seen.anchor), seen.slack_m))
+        in_sight = shapely.intersection(region, self._view_of(region, seen.anchor, seen.slack_m))
         return region if in_sight.is_empty else in_sight
+
+    def _view_of(self, region: shapely.Geometry, anchor: Point, slack_m: float) -> shapely.Geometry:
+        """A shape that contains all positions of a region that are within ``slack_m`` of what an anchor may see.
+
+        :func:`~planning.environment.visible_region.seen_from_near` explains the viewpoints. Their views are cropped
+        before they are widened, because a long view has many corners.
+        """
+        walls = self.environment
+        eyes = np.array([anchor])
+        if self.pose_error_m:
+            walls, eyes = look_from_near(walls, anchor, self._blur_m)
+            eyes = eyes[walls.contains(eyes)]
+        reach_m = slack_m + 0.5 * self._blur_m
+
+        west, south, east, north = shapely.bounds(region).tolist()
+        box = shapely.box(west - reach_m, south - reach_m, east + reach_m, north + reach_m)
+        views = [shapely.intersection(visible_region(walls, (x, y)), box) for x, y in eyes.tolist()]
+        return widened(shapely.GeometryCollection(views), reach_m)
 
     def _sketch(self, what: TightSet | tuple[Sighting, float]) -> TargetSet:
         return describe(self.clip(what) if isinstance(what, TightSet) else self.walk(*what))
 
     def _step(self, before: TightSet, step: AgentMoved | Seen) -> tuple[TightSet, bool]:
         """The set after a move or a range, and whether the range's anchor sees no part of that set."""
-        after = deepcopy(before)
         unseen = False
         match step:
             case AgentMoved(distance_m):
+                after = deepcopy(before)
                 after.predict(distance_m)
             case Seen(anchor, read, hidden, moved_m, sight_m, walk, through_walls):
                 after = cut(before, self._certain, anchor, read, hidden, self.hidden)
@@ -282,6 +305,13 @@ class AgentSight:
         A distance of at most ``slack_m`` may be reported as any value up to ``slack_m``.
         """
         return distances_to_view(self.environment, anchor, self._blur_m, pieces, slack_m)
+
+
+def _coarsened(held: TightSet) -> TightSet:
+    """A slightly larger set of fewer pieces."""
+    coarse = deepcopy(held)
+    coarse.coarsen(COARSER_SHARE)
+    return coarse
 
 
 class SightedSet:
@@ -386,7 +416,8 @@ class SightedSet:
         judged = self.radios.common is not None and record.time_s >= self.radios.next_s
         middle = middle_of(self.tight) if judged else middle_to_begin(self.tight, self.radios)
         unseen = self._unseen and not followed  # else an outlier has left a false set, and no wall was passed
-        located = common is None or (self.tight.started and float(self.tight.covariance.trace()) <= START_M**2)
+        spread = None if common is None else middle_of(self.tight)
+        located = common is None or (spread is not None and spread.xx + spread.yy <= START_M**2)
         if self._learn(self.radios.ranged(radio, placed, contradicts, unseen, middle, bool(followed), located=located)):
             read, hidden = self._read(radio, record.range_m, bounds_m)
             self.measure(record.anchor, *read, moved_m, None if stopped else hidden)
@@ -457,6 +488,11 @@ class SightedSet:
         """Save processor time: let the region grow through walls, unless the walk since the last range is short."""
         if self._walked_m > SHORT_WALK_M:
             self._walked_m += LONG_WALK_M
+
+    @property
+    def started(self) -> bool:
+        """Whether the set has taken a range."""
+        return self._tight.started
 
     @property
     def region(self) -> shapely.Geometry | None:

@@ -43,12 +43,14 @@ class WalkableGround:
 
         If no part does, the result is the free point that is nearest to the first piece.
         """
-        around = outlines(pieces)
-        region: shapely.Geometry = shapely.union_all(around)
+        hulls = _hulls(pieces)
+        region = _valid(
+            shapely.buffer(shapely.geometrycollections(hulls), ROUNDING_M, join_style="mitre", mitre_limit=1.5)
+        )
         if not self._room.surrounds(region):
             region = self._room.free_part(region)
         if shapely.is_empty(region):
-            return shapely.Point(shapely.get_coordinates(shapely.shortest_line(self.polygon, around[0]))[0])
+            return shapely.Point(shapely.get_coordinates(shapely.shortest_line(self.polygon, hulls[0]))[0])
         return region
 
     def unclipped(self, pieces: JoinedPolygons) -> JoinedPolygons | None:
@@ -71,14 +73,28 @@ class WalkableGround:
         if isinstance(near, shapely.Polygon):
             return near
         parts = shapely.get_parts(near)
-        return shapely.union_all(parts[shapely.dwithin(parts, region, ROUNDING_M)])
+        is_reached = shapely.dwithin(parts, region, ROUNDING_M)
+        return near if is_reached.all() else _joined(parts[is_reached])
 
 
 def widened(region: shapely.Geometry, distance_m: float) -> shapely.Geometry:
     """All points within a distance of a region; exceeds the distance by at most 2 %."""
-    near = shapely.buffer(region, OUTWARDS * distance_m, quad_segs=SEGMENTS)
-    # GEOS can return overlapping parts if two corners of the region all but coincide.
-    return near if shapely.is_valid(near) else shapely.make_valid(near, method="structure", keep_collapsed=False)
+    return _valid(shapely.buffer(region, OUTWARDS * distance_m, quad_segs=SEGMENTS))
+
+
+def _valid(buffered: shapely.Geometry) -> shapely.Geometry:
+    """A buffer without the overlapping parts that GEOS can return if two corners all but coincide."""
+    if shapely.is_valid(buffered):
+        return buffered
+    return shapely.make_valid(buffered, method="structure", keep_collapsed=False)
+
+
+def _joined(parts: NDArray[np.object_]) -> shapely.Geometry:
+    """One geometry of some parts that do not overlap. Polygons need no union for that."""
+    if not len(parts) or not all(isinstance(part, shapely.Polygon) for part in parts):
+        return shapely.union_all(parts)
+    joined: shapely.Geometry = parts[0] if len(parts) == 1 else shapely.multipolygons(parts)
+    return joined
 
 
 def outlines(pieces: Sequence[Floats]) -> NDArray[np.object_]:

@@ -31,6 +31,13 @@ def can_walk(walls: Environment, room: Environment, anchor: Point | None, start:
     return room.line_of_sight(start, end) and (anchor is None or walls.line_of_sight(anchor, start))
 
 
+def _decide(distance_m: float, least_m: float, most_m: float) -> bool | None:
+    """Whether a gap between two bounds is at most a distance; None if the bounds do not tell."""
+    if least_m > distance_m:
+        return False
+    return True if most_m <= max(distance_m - SURE_M, 0.0) else None
+
+
 class WalkedRegion:
     """A region of free space, metres, map frame, that may be computed later.
 
@@ -67,6 +74,8 @@ class WalkedRegion:
         self._circle = circle
         self._can_walk = can_walk
         self._hull_walked_m = hull_walked_m
+        self._gaps: tuple[Point, tuple[float, float]] | None = None
+        """The last position that was asked about, and its :meth:`_bound_gap_m`. A robot asks several times a step."""
 
     @property
     def shape(self) -> shapely.Geometry:
@@ -79,8 +88,8 @@ class WalkedRegion:
     def circle(self) -> tuple[Point, float] | None:
         """Centre and radius, metres, of a circle around the region, not the smallest one; None: not known."""
         if self._circle is None and self._hull is not None:
-            x0, y0 = self._hull[0].min(axis=0).tolist()
-            x1, y1 = self._hull[0].max(axis=0).tolist()
+            xs, ys = self._hull[0].T.tolist()
+            x0, y0, x1, y1 = min(xs), min(ys), max(xs), max(ys)
             radius_m = 0.5 * math.hypot(x1 - x0, y1 - y0)
             self._circle = (0.5 * (x0 + x1), 0.5 * (y0 + y1)), radius_m + self._hull_reach_m
         return self._circle
@@ -95,27 +104,28 @@ class WalkedRegion:
             if gap_m < distance_m - radius_m - SURE_M:
                 return True
 
-        sure = self._by_hull(distance_m, place)
-        return self._is_within(distance_m, shapely.points(place)) if sure is None else sure
+        gaps = self._gaps
+        if gaps is None or gaps[0] != place:
+            gaps = self._gaps = place, self._bound_gap_m(place)
+        sure = _decide(distance_m, *gaps[1])
+        if sure is None and self._hull is not None and self._shape is None and self._begin is not None:
+            sure = _decide(distance_m, *self._bound_by_begin_m(self._begin(), place))
+        return bool(shapely.dwithin(self.shape, shapely.points(place), distance_m)) if sure is None else sure
 
-    def _by_hull(self, distance_m: float, other: Point) -> bool | None:
-        """Whether the region is within a distance of a position; None if the hull does not tell."""
+    def _bound_gap_m(self, place: Point) -> tuple[float, float]:
+        """The least and the greatest distance that the region may have from a position, by the cheapest means."""
         if self._hull is None:
-            return None
-        x, y, u, v = shortest_line(*self._hull, np.array([other]))
-        if math.hypot(u - x, v - y) > distance_m + self._hull_reach_m:
-            return False
-        place = self._walk_towards((x, y), (u, v))
-        return True if place is not None and math.dist(place, (u, v)) <= max(distance_m - SURE_M, 0.0) else None
+            return (0.0, math.inf) if self._begin is None else self._bound_by_begin_m(self._begin(), place)
 
-    def _is_within(self, distance_m: float, other: shapely.Geometry) -> bool:
-        if self._shape is None and self._begin is not None:
-            gap_m = shapely.distance(self._begin(), other)
-            if gap_m <= max(distance_m - SURE_M, 0.0):
-                return True
-            if gap_m > distance_m + self._reach_m:
-                return False
-        return bool(shapely.dwithin(self.shape, other, distance_m))
+        x, y, u, v = shortest_line(*self._hull, np.array([place]))
+        reached = self._walk_towards((x, y), (u, v))
+        most_m = math.inf if reached is None else math.dist(reached, (u, v))
+        return math.hypot(u - x, v - y) - self._hull_reach_m, most_m
+
+    def _bound_by_begin_m(self, begin: shapely.Geometry, place: Point) -> tuple[float, float]:
+        """As :meth:`_bound_gap_m`, by the region in which the walk began."""
+        gap_m = float(shapely.distance(begin, shapely.points(place)))
+        return gap_m - self._reach_m, gap_m
 
     def _walk_towards(self, start: Point, end: Point) -> Point | None:
         """The position nearest to ``end`` that a straight walk from ``start`` reaches; None if it may be blocked."""

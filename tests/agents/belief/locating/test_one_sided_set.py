@@ -125,3 +125,20 @@ def test_a_region_survives_the_wire_and_a_false_one_is_refused():
     assert shapely.equals_exact(region_of(said, room).shape, state.region, 0.0)
     for outline in (((1, 1), (3, 3), (3, 1), (1, 3)), ((50, 50), (51, 50), (51, 51))):
         assert region_of(OneSidedRegion(polygons=((outline,),)), room) is None
+
+
+@pytest.mark.parametrize("moved_m", [0.05, 0.4])
+def test_a_person_may_have_stepped_from_a_hidden_position_into_sight(moved_m):
+    room = ROOMS.inflated(0.2)
+    ranging = Ranging(bound_m=SHORT_M, tag="helmet")
+    state = AgentSight(ROOMS, room, ranging=ranging, certain=ROOMS.inflated(0.1), margin_m=0.1).begin()
+    anchor = (3.5, 1.0)
+    state.measure(anchor, 5.5, SHORT_M + moved_m)
+
+    points = np.random.default_rng(0).uniform((3.5, 0.0), (7.0, 4.0), (4000, 2))
+    points = points[ROOMS.inflated(0.21).contains(points)]
+    hidden = points[~ROOMS.line_of_sight(anchor, points)]
+    to_shadow_m = np.linalg.norm(points[:, None] - hidden, axis=2).min(axis=1)
+    inside = shapely.contains_xy(state.region, *points.T)
+    assert inside[(points[:, 0] > 5.1) & (to_shadow_m <= moved_m - 0.02)].all()
+    assert not inside[to_shadow_m > moved_m + 0.3].any()

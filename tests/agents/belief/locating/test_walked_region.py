@@ -31,3 +31,18 @@ def test_a_region_that_is_not_worked_out_gives_the_same_answers() -> None:
             exact += where._shape is not None
         assert where.circle is None or shapely.Point(where.circle[0]).buffer(where.circle[1] + 0.01).contains(region)
     assert 0 < exact < 160, "most questions are answered without the region, and some need it"
+
+
+def test_a_region_keeps_what_any_true_position_of_the_radio_sees_and_loses_the_deep_shadow() -> None:
+    rng = np.random.default_rng(6)
+    sight = AgentSight(ROOMS, ROOMS.inflated(0.2), pose_error_m=0.1)
+    trimmed = 0
+    for anchor in rng.uniform((2.0, 0.5), (4.7, 4.0), (20, 2)):
+        held = SightedSet(sight)
+        held.measure(anchor, 4.0, 0.3)
+        points = rng.uniform((0.0, 0.0), (10.0, 6.0), (4000, 2))
+        eyes = anchor + rng.uniform(-0.07, 0.07, points.shape)
+        is_possible = held.tight.contains(points) & sight.room.contains(points) & ROOMS.line_of_sight(eyes, points)
+        assert shapely.intersects_xy(held.region, points[is_possible]).all()
+        trimmed += held.region.area < 0.95 * sight.clip(held.tight).area
+    assert trimmed
