@@ -67,6 +67,9 @@ _APART_M: Final = 1000.0
 """Distance at which a field's values are uncorrelated. Each effect and each end of a link reads the field at another
 multiple of this distance, so a single field is enough."""
 
+_OFFSETS_M: Final = _APART_M * np.arange(1.0, 4.0)[:, None]
+"""(3, 1): these multiples for the link's own error, the body's error and the loss."""
+
 
 class BuildingRanges:
     """The errors of the ranges to one tag.
@@ -95,9 +98,8 @@ class BuildingRanges:
 
     def error_m(self, anchor: Point, position: Point, walls: int) -> float | None:
         """Return range minus distance between a radio and the tag, through this many walls; None if no answer comes."""
-        offsets = _APART_M * np.arange(1.0, 4.0)[:, None]
         ends = (CORRELATED_M / CHANGES_M) * np.array([anchor, position])
-        own, body, loss = self._field.between(ends[0] + offsets, ends[1] - offsets).tolist()
+        own, body, loss = self._field.between(ends[0] + _OFFSETS_M, ends[1] - _OFFSETS_M).tolist()
         shadow = self._shadow(anchor, position)
 
         margin_db = 20.0 * math.log10(HALF_M / max(math.dist(anchor, position), 0.1)) - WALL_DB * (walls + shadow)

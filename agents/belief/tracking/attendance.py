@@ -90,7 +90,8 @@ class Attendance:
         return self._is_leaving.get(person, False)
 
     def _has_left(self, person: str) -> bool:
-        return any(one.what == "leave" and one.agent == person for one in self._instructions())
+        orders = self._instructions()
+        return bool(orders) and any(order.what == "leave" and order.agent == person for order in orders)
 
     def may_be_near(self, person: str, now_s: float) -> bool:
         """Whether robots have to give way to a person."""

@@ -22,6 +22,7 @@ from agents.belief.tracking.target import Target
 from planning.arrays import Floats
 from planning.paths.geodesic import NO_WAY_M, GeodesicMap
 from planning.paths.geodesic_table import GeodesicTable
+from planning.samples.goals import sum_passing
 from protocol.messages import Point
 
 GUESSES: Final = 12
@@ -135,9 +136,7 @@ def find_demand(
         detours_m = (measure_m(np.array(failed_at)) if is_sent_back else away_m) - measure_m(trail[0])
         chances = np.exp((detours_m.min() - detours_m) / DETOUR_M) + TURNING_CHANCE
 
-    # passes[spot, goal] says whether the path to the goal passes the spot.
-    passes = away_m[:, None] + spots.between <= away_m + ASIDE_M
-    weights = (passes @ chances) * np.exp((away_m.min() - away_m) / DISCOUNT_M)
+    weights = sum_passing(chances, away_m, spots.between, ASIDE_M) * np.exp((away_m.min() - away_m) / DISCOUNT_M)
     weights /= weights.sum()
     if before is not None and before.spots is spots:
         weights += np.exp((before.time_s - now_s) / SMOOTHING_S) * (before.weights - weights)

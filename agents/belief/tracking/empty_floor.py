@@ -18,6 +18,7 @@ from agents.belief.tracking.evidence import Walks
 from planning.arrays import Bools, Floats
 from planning.local_grid.blank_rays import BODY_M
 from planning.mapping.moved_hits import find_near
+from planning.samples.clouds import measure_from
 from planning.segments import find_clear
 from protocol.messages import Point
 
@@ -59,21 +60,28 @@ class EmptyFloor(NamedTuple):
 
         A position is empty if rays pass it closely on both sides, and all hits near it are on walls.
         """
-        rays = (self.hits - self.origin) @ (1.0, 1.0j)
-        arms = (places - self.origin) @ (1.0, 1.0j)
-        away_m = np.abs(arms)
-        if len(rays) < 2 or away_m.min() > FARTHEST_M:
+        away_m = measure_from(*self.origin, places)
+        if len(self.hits) < 2 or away_m.min() > FARTHEST_M:
             return np.zeros(len(places), np.bool_)
 
         # The two rays beside a position must end behind it, and leave no room for a body between them.
-        rays = rays[np.angle(rays).argsort()]
-        rows = np.searchsorted(np.angle(rays), np.angle(arms))
-        right = rays[rows - 1]
-        left = rays[rows % len(rays)]
-        is_passed = away_m < np.minimum(np.abs(right), np.abs(left)).clip(max=FARTHEST_M)
-        is_passed &= away_m * (np.angle(left * right.conj()) % math.tau) < BODY_M
+        rays_rad = self._find_bearings_rad(self.hits)
+        order = rays_rad.argsort(kind="stable")  # this kind profits from the order of the scan
+        rows = rays_rad.searchsorted(self._find_bearings_rad(places), sorter=order)
+        right = order[rows - 1]
+        left = order[rows % len(order)]
+        rays_m = measure_from(*self.origin, self.hits)
+        is_passed = away_m < np.minimum(np.minimum(rays_m[right], rays_m[left]), FARTHEST_M)
+        is_passed &= away_m * ((rays_rad[left] - rays_rad[right]) % math.tau) < BODY_M
+        if not is_passed.any():
+            return np.asarray(is_passed)
 
         # A nearby hit that is not on a wall may be a leg.
         near = self.hits[find_near(self.hits, passed := places[is_passed], LEGS_M)]
         is_passed[is_passed] = ~find_near(passed, near[find_clear(near, self.walls, OFF_WALL_M)], LEGS_M)
         return np.asarray(is_passed)
+
+    def _find_bearings_rad(self, places: Floats) -> Floats:
+        """The directions (n,) from the scanner to some positions (n, 2)."""
+        x, y = self.origin
+        return np.arctan2(places[:, 1] - y, places[:, 0] - x)

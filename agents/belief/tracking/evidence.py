@@ -29,6 +29,7 @@ import shapely
 from agents.belief.locating.target_set import TargetSet
 from agents.belief.tracking.track import ParticleTrack, RadioBias
 from planning.arrays import Bools, Floats
+from planning.samples.particles import interpolate
 from planning.space import Space
 from protocol.messages import Point
 
@@ -67,11 +68,9 @@ class Walks:
         last = self.places.shape[1] - 1
         moment = min(max((time_s - self.since_s) / self.lasts_s, 0.0), 1.0) * last
         first = min(int(moment), last - 1)
-        before = self.places[:, first]
-        after = self.places[:, first + 1]
         if self.space.building is not None:
-            return self.space.between(before, after, moment - first)
-        return np.asarray((first + 1 - moment) * before + (moment - first) * after)
+            return self.space.between(self.places[:, first], self.places[:, first + 1], moment - first)
+        return interpolate(self.places, first, moment - first)
 
 
 class Evidence(Protocol):

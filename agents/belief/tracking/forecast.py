@@ -36,6 +36,8 @@ from planning.paths.geodesic import NO_WAY_M
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.polyline import length, walk
 from planning.readiness.moves import drive
+from planning.samples.clouds import cluster
+from planning.samples.goals import choose_goals
 from planning.space import ONE_FLOOR, Space
 from protocol.messages import Point
 
@@ -194,14 +196,14 @@ class Forecaster:
         else:
             errands = FORECAST.errands
             wishes = np.tile(self._speed_m_s * np.array(held_course), (len(starts), 1))
-        likely = np.array([self._weigh(*each, errands) for each in zip(starts, wishes, away_m, strict=True)])
-        likely *= shares[:, None]
+        likely = shares[:, None] * self._weigh(starts, wishes, away_m, errands)
         goals, chances = self._choose(likely.sum(axis=0), shares @ away_m)
 
         # Draw the start of the path to each goal. The draws are evenly spread instead of random, so that the forecast
         # changes little from one plan to the next.
         draws = (np.arange(len(goals)) * 0.618 + 0.5) % 1.0
-        owners = (np.cumsum(likely[:, goals], axis=0) < draws * likely[:, goals].sum(axis=0)).sum(axis=0)
+        running = likely[:, goals].cumsum(axis=0)
+        owners = (running < draws * running[-1]).sum(axis=0)
 
         rests_s = REST_S * (1.0 - np.hypot(*velocities.T) / self._speed_m_s)
         return _Intentions(
@@ -221,7 +223,7 @@ class Forecaster:
         arrives_s = length(way) / self._speed_m_s
         end = self._geodesics.nearest(way[-1])
         away_m = self._measure_m(end)
-        goals, chances = self._choose(self._weigh(end, np.zeros(2), away_m, FORECAST.errands), away_m)
+        goals, chances = self._choose(_weigh_by_length(away_m, FORECAST.errands), away_m)
 
         # Every path follows the announced one, and then leads on to a goal.
         walks = self._walk(end, goals, times_s - arrives_s - REST_S)
@@ -272,21 +274,31 @@ class Forecaster:
 
     @cached_property
     def _between_m(self) -> Floats:
-        between_m = self._goals.between
-        return between_m if self._geodesics.environment.building is None else np.minimum(between_m, NO_WAY_M)
+        if self._geodesics.environment.building is None:
+            return self._goals.between
+        between_m = np.minimum(self._goals.between, NO_WAY_M)
+        between_m.flags.writeable = False  # like the table itself, so that the same compiled kernel serves both
+        return between_m
 
-    def _weigh(self, start: Floats, velocity: Floats, away_m: Floats, errands: float) -> Floats:
-        """The probability (n,) of each goal, by the module's equations. ``errands`` is the share of short walks."""
-        speed_m_s = float(np.hypot(*velocity))
-        near, far = (np.exp((away_m.min() - away_m) / trip_m) for trip_m in (FORECAST.errand_m, FORECAST.trip_m))
-        chances: Floats = errands * near / near.sum() + (1.0 - errands) * far / far.sum()
-        if speed_m_s == 0.0:
-            return chances
+    def _weigh(self, starts: Sequence[Floats], velocities: Floats, away_m: Floats, errands: float) -> Floats:
+        """The probability (s, n) of each goal for each of s starts, by the module's equations.
 
-        behind = self._geodesics.nearest(start - PROBE_M * velocity / speed_m_s)
-        nearer = np.clip((self._measure_m(behind) - away_m) / PROBE_M, -1.0, 1.0)
-        ahead = chances * np.exp(FORECAST.insistence * speed_m_s / self._speed_m_s * nearer)
-        return np.asarray(FORECAST.turns * chances + (1.0 - FORECAST.turns) * ahead / ahead.sum())
+        Args:
+            starts: each (2,), metres.
+            velocities: (s, 2), m/s.
+            away_m: (s, n): the lengths from the starts to the goals.
+            errands: the share of short walks.
+        """
+        speeds_m_s = np.hypot(*velocities.T)
+        behind_m = away_m.copy()
+        for row in speeds_m_s.nonzero()[0].tolist():
+            behind = starts[row] - PROBE_M * velocities[row] / speeds_m_s[row]
+            behind_m[row] = self._measure_m(self._geodesics.nearest(behind))
+        nearer = ((behind_m - away_m) / PROBE_M).clip(-1.0, 1.0)
+
+        prior = _weigh_by_length(away_m, errands)
+        ahead = prior * np.exp(FORECAST.insistence / self._speed_m_s * speeds_m_s[:, None] * nearer)
+        return FORECAST.turns * prior + _scaled_to(1.0 - FORECAST.turns, ahead)
 
     def _choose(self, chances: Floats, away_m: Floats) -> tuple[Ints, Floats]:
         """The rows of a few goals that are likely and far from each other, and their probabilities.
@@ -294,15 +306,10 @@ class Forecaster:
         Each chosen goal collects the probability of all goals that are nearest to it. These sums are raised to the
         power ``FORECAST.caution``, and normalised.
         """
-        between = self._between_m
         matters = chances / (away_m + FORECAST.errand_m)
-        chosen = [int(chances.argmax())]
-        gaps_m = between[chosen[0]]
-        for _ in range(min(FORECAST.ways, len(chances)) - 1):
-            chosen.append(int((matters * gaps_m**2).argmax()))
-            gaps_m = np.minimum(gaps_m, between[chosen[-1]])
-        shares = np.bincount(between[chosen].argmin(axis=0), chances, len(chosen)) ** FORECAST.caution
-        return np.array(chosen), shares / shares.sum()
+        number = min(FORECAST.ways, len(chances))
+        chosen, shares = choose_goals(int(chances.argmax()), number, chances, matters, self._between_m)
+        return chosen, _scaled_to(1.0, shares**FORECAST.caution)
 
     def _walk(self, start: Floats, goals: Ints, times_s: Floats) -> Floats:
         """The positions (g, t, 2) of a person who walks from ``start`` to each of g goals at top speed."""
@@ -311,21 +318,20 @@ class Forecaster:
         return drive(start, self._goals.places[goals], walked_m, geodesics.environment.triangles, geodesics.paths)
 
 
-def _gather(course: ParticleTrack) -> tuple[Floats, Floats, Floats]:
-    """Cluster the particles, and return each cluster's central position (s, 2), velocity (s, 2) and share (s,).
+def _weigh_by_length(away_m: Floats, errands: float) -> Floats:
+    """The prior (..., n) of the module's equations, for goals at the lengths ``away_m`` (..., n)."""
+    shorter_m = away_m.min(axis=-1, keepdims=True) - away_m
+    near = np.exp(shorter_m / FORECAST.errand_m)
+    far = np.exp(shorter_m / FORECAST.trip_m)
+    return _scaled_to(errands, near) + _scaled_to(1.0 - errands, far)
 
-    The cluster with the greatest spread along one axis of position or velocity is split at its mean, again and again.
-    """
-    states = np.concatenate([course.places, REST_S * course.velocities], axis=1)
-    groups = [states]
-    spreads = [states.var(axis=0) * len(states)]
-    while len(groups) < START_PARTICLES:
-        widest, axis = divmod(int(np.argmax(spreads)), 4)
-        low = groups[widest][:, axis] < groups[widest][:, axis].mean()
-        if low.all() or not low.any():
-            break
-        halves = [groups[widest][low], groups[widest][~low]]
-        groups[widest : widest + 1] = halves
-        spreads[widest : widest + 1] = [half.var(axis=0) * len(half) for half in halves]
-    middles = np.array([group[np.square(group - group.mean(axis=0)).sum(axis=1).argmin()] for group in groups])
-    return middles[:, :2], middles[:, 2:] / REST_S, np.array([len(group) / len(states) for group in groups])
+
+def _scaled_to(total: float, weights: Floats) -> Floats:
+    """Weights (..., n), scaled so that each row adds up to ``total``."""
+    return np.asarray(weights * (total / weights.sum(axis=-1, keepdims=True)))
+
+
+def _gather(course: ParticleTrack) -> tuple[Floats, Floats, Floats]:
+    """Cluster the particles, and return each cluster's central position (s, 2), velocity (s, 2) and share (s,)."""
+    rows, shares = cluster(np.concatenate([course.places, REST_S * course.velocities], axis=1), START_PARTICLES)
+    return course.places[rows], course.velocities[rows], shares

@@ -27,6 +27,8 @@ from planning.building_limits import STAIRS_M_S
 from planning.environment import Environment
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
+from planning.samples.clouds import measure_from
+from planning.samples.particles import turn
 
 VEERS_RAD: Final = 0.25
 """Standard deviation of a particle's change of heading within a second."""
@@ -70,9 +72,9 @@ class FreeMotion:
         """Draw new velocities (n, 2): a third are zero, and half are at top speed. A walker seldom turns back."""
         number = len(velocities)
         stood = ~velocities.any(axis=1)
-        speeds = self._speed_m_s * np.clip(chance.uniform(-2.0, 4.0, number), 0.0, 1.0)
+        speeds = self._speed_m_s * chance.uniform(-2.0, 4.0, number).clip(0.0, 1.0)
         turns = np.where(stood, chance.uniform(-np.pi, np.pi, number), chance.normal(0.0, 1.2, number))
-        return _turned(velocities, turns, speeds)
+        return turn(velocities, turns, speeds)
 
     def move(
         self, before: ParticleTrack, times_s: Floats, chance: np.random.Generator
@@ -87,7 +89,7 @@ class FreeMotion:
         paths = self._goals.geodesics
 
         veers = chance.normal(0.0, VEERS_RAD * math.sqrt(passed_s), number)
-        velocities = _turned(before.velocities, veers, np.hypot(*before.velocities.T))
+        velocities = turn(before.velocities, veers, measure_from(0.0, 0.0, before.velocities))
         changes = chance.random(number) < -math.expm1(-passed_s / MEAN_CHANGE_S)
         velocities[changes] = self.change(velocities[changes], chance)
 
@@ -106,8 +108,9 @@ class FreeMotion:
         velocities /= paces
 
         stopped = np.logical_not(found | straight_on)
-        tracks[stopped] = before.places[stopped, None]
-        velocities[stopped] = self.change(velocities[stopped], chance)
+        if stopped.any():
+            tracks[stopped] = before.places[stopped, None]
+            velocities[stopped] = self.change(velocities[stopped], chance)
 
         sways = chance.normal(0.0, SWAYS_M * math.sqrt(passed_s), (number, 2))
         # Nearer to a wall than the person's radius, a particle would find no path any more.
@@ -119,9 +122,3 @@ class FreeMotion:
     def _find_paces(self, places: Floats) -> Floats:
         """The factor (n, 1) on each particle's speed at its position. It is below 1 on stairs."""
         return np.where(self._floor.space.are_on_steps(places), min(STAIRS_M_S / self._speed_m_s, 1.0), 1.0)[:, None]
-
-
-def _turned(velocities: Floats, turns_rad: Floats, speeds_m_s: Floats) -> Floats:
-    """Velocities (n, 2) with the headings of ``velocities`` plus ``turns_rad``, and with the given speeds."""
-    angles = np.arctan2(velocities[:, 1], velocities[:, 0]) + turns_rad
-    return np.column_stack([speeds_m_s * np.cos(angles), speeds_m_s * np.sin(angles)])

@@ -18,6 +18,7 @@ import numpy as np
 from agents.belief.tracking.constants import FORECAST
 from agents.belief.tracking.track import Footprint, ParticleTrack
 from planning.paths.geodesic import GeodesicMap
+from planning.samples.clouds import cluster
 
 FOOTPRINT_PERIOD_S: Final = 2.0
 """Least time between two footprints."""
@@ -34,21 +35,26 @@ because it tells nothing about the next goal."""
 def leave_footprint(before: ParticleTrack | None, course: ParticleTrack) -> ParticleTrack:
     """The new track ``course`` with the footprints of ``before``, and one more if that is due. O(n) for n particles."""
     footprints = () if before is None else before.footprints
-    x, y = course.places[np.square(course.places - course.places.mean(axis=0)).sum(axis=1).argmin()].tolist()
+    middles, _ = cluster(course.places, 1)
+    x, y = course.places[middles[0]].tolist()
+    here = Footprint(course.time_s, (x, y))
 
     stop = None if before is None else before.stop
-    if stop is None or math.dist((x, y), stop.place) >= RESTS_M:
-        stop = Footprint(course.time_s, (x, y))
-    course = replace(course, stop=stop)
+    if stop is None or math.dist(here.place, stop.place) >= RESTS_M:
+        stop = here
+    return replace(course, stop=stop, footprints=_extend(footprints, here))
 
-    if footprints and course.time_s < footprints[-1].time_s + FOOTPRINT_PERIOD_S:
-        return replace(course, footprints=footprints)
 
-    is_resting = len(footprints) > 1 and all(math.dist((x, y), one.place) < RESTS_M for one in footprints[-2:])
+def _extend(footprints: tuple[Footprint, ...], here: Footprint) -> tuple[Footprint, ...]:
+    """The footprints with a new one, if that is due and the person does not rest."""
+    if footprints and here.time_s < footprints[-1].time_s + FOOTPRINT_PERIOD_S:
+        return footprints
+
+    is_resting = len(footprints) > 1 and all(math.dist(here.place, last.place) < RESTS_M for last in footprints[-2:])
     if is_resting:  # shift all times, so that the rest does not count as slow progress
-        rested_s = course.time_s - footprints[-1].time_s
-        return replace(course, footprints=tuple(Footprint(one.time_s + rested_s, one.place) for one in footprints))
-    return replace(course, footprints=(*footprints[-2 * PROGRESS_INTERVALS :], Footprint(course.time_s, (x, y))))
+        rested_s = here.time_s - footprints[-1].time_s
+        return tuple(Footprint(time_s + rested_s, place) for time_s, place in footprints)
+    return (*footprints[-2 * PROGRESS_INTERVALS :], here)
 
 
 def share_of_errands(course: ParticleTrack, geodesics: GeodesicMap, speed_m_s: float) -> float:

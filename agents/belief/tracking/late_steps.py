@@ -88,7 +88,7 @@ class LateSteps:
     @property
     def can_begin(self) -> bool:
         """Whether any steps have arrived, or anything else that a track can begin from."""
-        return any(one is not None for one in (self.log.stepped_s, self._published, self._placed, self.settled))
+        return self.log.stepped_s is not None or (self._published or self._placed or self.settled) is not None
 
     def note_published(self, report: TrackReport, now_s: float) -> None:
         """Note a track that another voter has published. A new track begins from it if the logged steps have a gap."""

@@ -17,9 +17,10 @@ from typing import Final
 
 import numpy as np
 
-from agents.belief.tracking.track import ParticleTrack
+from agents.belief.tracking.track import ParticleTrack, find_quantile
 from agents.belief.tracking.walked_path import trace_path
 from planning.arrays import Floats
+from planning.samples.clouds import find_medoid
 from planning.space import Space
 from protocol.messages import MOST_WALKED, Point
 
@@ -89,11 +90,10 @@ def find_likely_place(
 ) -> LikelyPlace:
     """Sum up the present and the settled track of :mod:`agents.belief.tracking.late_steps`. O(n) for n particles."""
     gait = settled.gait
-    guesses = present.places[:: len(present.places) // COMPARED]
+    guesses = present.places[:: len(present.places) // COMPARED].copy()
     assert gait is not None
 
-    # The square root of the distances keeps the central particle within the heavier of two clouds.
-    x, y = guesses[np.sqrt(np.linalg.norm(guesses[:, None] - guesses, axis=2)).sum(axis=1).argmin()].tolist()
+    x, y = guesses[find_medoid(guesses, takes_roots=True)].tolist()
 
     weights = gait.weights
     turn = complex(weights @ np.exp(1j * gait.offsets_rad))
@@ -125,7 +125,8 @@ def state_radius_m(position: Point, guesses: Floats, space: Space, age_s: float 
     ``guesses`` (n, 2) are equally likely positions, and ``age_s`` is the time since the last known steps.
     """
     share = DARK_SHARE if age_s > ON_TIME_S else 0.95
-    return math.hypot(RADIUS_FACTOR * float(np.quantile(np.hypot(*space.offsets(position, guesses).T), share)), LEAST_M)
+    off_m = np.hypot(*space.offsets(position, guesses).T)
+    return math.hypot(RADIUS_FACTOR * float(find_quantile(off_m, share)), LEAST_M)
 
 
 def _hold_askew_m(position: Point, settled: ParticleTrack, space: Space) -> float:

@@ -73,6 +73,9 @@ keeps walking."""
 WALK_POSITIONS: Final = 5
 """Number of positions that represent the path of a freely moving particle during one update."""
 
+_WALK_SHARES: Final[Floats] = np.linspace(0.0, 1.0, WALK_POSITIONS)
+"""The times of these positions, as shares of the update."""
+
 SHORTEST_UPDATE_S: Final = 1e-3
 """An update counts as lasting at least this long, so that nothing is divided by zero."""
 
@@ -116,14 +119,14 @@ class ParticleFilter:
 
         Complexity: O(n r) for n particles and r ranges, O(n) lines of sight for each peer, and O(n) shortest paths.
         """
-        chance = _chance_at(moment.time_s)
         if before is not None and before.gait is not None:
-            return self._advance_gait(before, before.gait, moment, walked or Walked(None), chance)
+            return self._advance_gait(before, before.gait, moment, walked or Walked(None), _chance_at(moment.time_s))
 
         is_stepped = before is not None and before.is_stepped
         if fix := next((one for one in moment.evidence if isinstance(one, Fix)), None):
-            return replace(self.on_floor(fix.seen), is_stepped=is_stepped)
+            return replace(fix.seen, places=pulled_inside(self._room, fix.seen.places), is_stepped=is_stepped)
 
+        chance = _chance_at(moment.time_s)
         if before is None or not (is_stepped or renewal.can_go_on(before, moment, self._speed_m_s)):
             assert moment.region is not None
             before = self._draw(moment.region, PARTICLES, chance)
@@ -209,7 +212,7 @@ class ParticleFilter:
 
     def _advance_freely(self, before: ParticleTrack, moment: Moment, chance: np.random.Generator) -> ParticleTrack:
         """One update of a track without a gait."""
-        times_s = np.linspace(0.0, max(moment.time_s - before.time_s, SHORTEST_UPDATE_S), WALK_POSITIONS)
+        times_s = max(moment.time_s - before.time_s, SHORTEST_UPDATE_S) * _WALK_SHARES
         tracks, velocities, weights = self._free.move(before, times_s, chance)
         lost = LostTag(was_lost=False, found_from=None)
         walked_m = None
@@ -253,7 +256,7 @@ class ParticleFilter:
 
         # Move the particles: freely if the steps are unknown, else by the steps.
         if walked.path_m is None:
-            tracks, velocities, changed = self._free.move(before, np.linspace(0.0, lasts_s, WALK_POSITIONS), chance)
+            tracks, velocities, changed = self._free.move(before, lasts_s * _WALK_SHARES, chance)
             by_walls = np.zeros(len(tracks))
             walked_m = lasts_s * self._speed_m_s
             gait = replace(gait, log_weights=gait.log_weights + np.log(_steadied(changed, before)), is_regripped=True)

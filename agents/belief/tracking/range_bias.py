@@ -25,6 +25,7 @@ from agents.belief.locating.latest_ranges import ReadRange
 from agents.belief.tracking.track import RadioBias
 from agents.core.briefing import Tag
 from planning.arrays import Bools, Floats
+from planning.samples.clouds import measure_from
 
 SCATTER_M: Final = 0.15
 """Standard deviation of the errors in sight. Real ranges scatter by only 0.1 m, but the particles are too few for such
@@ -100,22 +101,22 @@ def fit_range(
         in_sight: (n,): whether the radio sees each particle.
         before: what the particles remember of the radio's previous range; None: nothing.
     """
-    arms = places - one.anchor
-    distances_m = np.hypot(*arms.T)
+    distances_m = measure_from(*one.anchor, places)
+    speeds_m_s = measure_from(0.0, 0.0, velocities)
     errors_m = one.range_m - distances_m
 
     seen = np.interp(errors_m, _ERRORS_M, _CLEAR)
     hidden = np.interp(errors_m, _ERRORS_M, _HIDDEN)
     if tag == "body":
         # The body hides the tag more often if the person walks away from the radio. ``away`` is 1 if straight away.
-        away = (arms * velocities).sum(axis=1) / np.maximum(distances_m * np.hypot(*velocities.T), 1e-9)
+        away = ((places - one.anchor) * velocities).sum(axis=1) / np.maximum(distances_m * speeds_m_s, 1e-9)
         seen += np.clip(0.4 + away, 0.1, 0.9) * (np.interp(errors_m, _ERRORS_M, _SHADOWED) - seen)
     sight_chances = np.where(in_sight, 1.0 - MISTAKEN_SHARE, MISTAKEN_SHARE)
     density = hidden + sight_chances * (seen - hidden) + OUTLIER_DENSITY / (1.0 + errors_m**2)
 
     likelihood = density
     if before is not None:
-        moved_m = math.dist(one.anchor, before.anchor) + abs(one.time_s - before.time_s) * np.hypot(*velocities.T)
+        moved_m = math.dist(one.anchor, before.anchor) + abs(one.time_s - before.time_s) * speeds_m_s
         lasts = MOST_LASTING * np.exp(-moved_m / LASTS_M) * (before.densities > 0.0)
         repeated = np.exp(-0.5 * ((errors_m - before.errors_m) / REPEATS_M) ** 2) / (REPEATS_M * math.sqrt(math.tau))
         likelihood = lasts * repeated * np.sqrt(density / np.maximum(before.densities, 1e-12)) + (1.0 - lasts) * density

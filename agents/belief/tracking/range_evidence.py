@@ -22,6 +22,7 @@ from agents.belief.tracking.range_bias import chance_of_answer, fit_range
 from agents.core.briefing import Tag
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
+from planning.samples.clouds import measure_from
 
 MISSED_LIKELIHOOD: Final = 0.1
 """Probability that a peer gets no answer to one request, although it has a link to the person. If several peers have
@@ -95,7 +96,7 @@ class Ranges(NamedTuple):
 
         for reading in new:
             then = walks.at(reading.time_s)
-            lengths_m = np.hypot(*(walks.space.as_seen_from(reading.anchor, then) - reading.anchor).T)
+            lengths_m = measure_from(*reading.anchor, walks.space.as_seen_from(reading.anchor, then))
             off = (lengths_m - reading.range_m) / max(0.5 * reading.bound_m, least_m)
             fit += np.log(np.exp(-0.5 * off**2) + UNLIKELY / (1.0 + (off / FAR_OFF_SIGMAS) ** 2))
             if self.heard.prove_sight and reading is last[reading.peer]:
@@ -161,7 +162,7 @@ class TagRanges(NamedTuple):
                 fit += likelihood
 
                 if walks.space.building is None:  # chance_of_answer does not model ceilings or stairwells
-                    answers = chance_of_answer(np.hypot(*(then - reading.anchor).T), in_sight)
+                    answers = chance_of_answer(measure_from(*reading.anchor, then), in_sight)
                     fit += np.log(answers) * self.model.period_s / ANSWERED_S
         return fit
 

@@ -27,6 +27,7 @@ from agents.belief.tracking.track import Gait, ParticleTrack
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
+from planning.samples.clouds import measure_from
 from planning.space import Space
 from protocol.messages import Point
 
@@ -108,7 +109,7 @@ class LostTag(NamedTuple):
 
 def weigh_fresh(places: Floats, middle: Point, space: Space) -> Floats:
     """The usual weights (k,) of fresh particles at ``places`` (k, 2). They fall with the distance from ``middle``."""
-    off_m = np.hypot(*(space.as_seen_from(middle, places) - middle).T)
+    off_m = measure_from(*middle, space.as_seen_from(middle, places))
     return np.asarray(FRESH_WEIGHT / (1.0 + (off_m / FRESH_M) ** 4))
 
 

@@ -6,8 +6,9 @@ sharper than what ranges from one corridor give.
 
 from __future__ import annotations
 
+import math
 from collections import deque
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Final, NamedTuple, Protocol
 
 import numpy as np
@@ -15,6 +16,7 @@ import numpy as np
 from agents.belief.tracking.empty_floor import EmptyFloor
 from agents.belief.tracking.track import PARTICLES, ParticleTrack
 from planning.arrays import Floats
+from planning.samples.particles import scatter
 from protocol.keys import AGENT
 from protocol.messages import Point
 
@@ -42,6 +44,11 @@ TURNS_RAD: Final = 1.2
 STANDS_M_S: Final = 0.3
 """A fitted speed below this is noise, and the person counts as standing."""
 
+_NOISE: Final[Floats] = np.random.default_rng(0).normal(size=(2, PARTICLES // 2, 2))
+_PLACE_ERRORS, _VELOCITY_ERRORS = np.concatenate([_NOISE, -_NOISE], axis=1)
+"""Each (PARTICLES, 2): standard normal errors of the particles, with the mean 0. All measurements share them, because
+each measurement replaces the track."""
+
 
 class SeenPerson(NamedTuple):
     """A person whom a robot's scan shows, and their centre in metres in the map frame."""
@@ -53,6 +60,15 @@ class SeenPerson(NamedTuple):
     def is_named(self) -> bool:
         """Whether messages name the person. They do not name the one of a scenario's ``[agent]``."""
         return self.name != AGENT
+
+
+class SeenWalk(NamedTuple):
+    """The straight walk that fits the recent sightings; map frame."""
+
+    position: Point
+    """Metres."""
+    velocity: Point
+    """Metres per second; zero for a person who stands."""
 
 
 class Watcher(Protocol):
@@ -72,7 +88,8 @@ class Sightings:
     def __init__(self, person: str, speed_m_s: float) -> None:
         self._person = person
         self._speed_m_s = speed_m_s
-        self._seen: deque[tuple[float, float, float]] = deque(maxlen=64)
+        self._seen: deque[tuple[float, complex]] = deque(maxlen=64)
+        """The time of each sighting, and its position as x + iy."""
         self._last: dict[str, Point] = {}
         self._own: Watcher | None = None
         self.scanned: Callable[[], EmptyFloor | None] = lambda: None
@@ -92,7 +109,7 @@ class Sightings:
         """Note a robot's sighting, if it is of this person. Its repetitions until the robot's next scan are ignored."""
         if seen.name == self._person and seen.position != self._last.get(robot):
             self._last[robot] = seen.position
-            self._seen.append((now_s, *seen.position))
+            self._seen.append((now_s, complex(*seen.position)))
 
     def empty_floor(self, now_s: float) -> EmptyFloor | None:
         """The last scan of this peer, if it is fresh.
@@ -112,34 +129,51 @@ class Sightings:
         noise = np.random.default_rng(abs(round(1e3 * last[0]))).normal(size=(len(track.places), 3))
         noise[::2, 2] = 0.0
         turned = (track.velocities @ (1.0, 1.0j)) * np.exp(1j * TURNS_RAD * noise[:, 2])
-        return ParticleTrack(last[0], last[1:] + SCATTER_M * noise[:, :2], np.column_stack([turned.real, turned.imag]))
+        places = (last[1].real, last[1].imag) + SCATTER_M * noise[:, :2]
+        return ParticleTrack(last[0], places, np.column_stack([turned.real, turned.imag]))
 
-    def track(self, now_s: float) -> ParticleTrack | None:
-        """The fitted track at ``now_s``; None unless the recent sightings lie on one straight walk."""
-        seen = np.array([one for one in self._seen if one[0] > now_s - WINDOW_S]).reshape(-1, 3)
-        if not len(seen) or seen[-1, 0] < now_s - FRESH_S or np.ptp(seen[:, 0]) < LEAST_S:
+    def fit(self, now_s: float) -> SeenWalk | None:
+        """The person's walk at ``now_s``; None unless the recent sightings lie on one straight walk."""
+        seen = [sighting for sighting in self._seen if sighting[0] > now_s - WINDOW_S]
+        if not seen or seen[-1][0] < now_s - FRESH_S or seen[-1][0] - seen[0][0] < LEAST_S:
             return None
 
-        times = np.column_stack([seen[:, 0] - now_s, np.ones(len(seen))])
-        line = np.linalg.lstsq(times, seen[:, 1:])[0]
-        velocity, position = line
-        speed_m_s = float(np.hypot(*line[0]))
-        if np.hypot(*(times @ line - seen[:, 1:]).T).max() > OFF_M or speed_m_s > 1.5 * self._speed_m_s:
+        position, velocity = _fit_walk(seen, now_s)
+        speed_m_s = abs(velocity)
+        off_m = max(abs(position + velocity * (time_s - now_s) - place) for time_s, place in seen)
+        if off_m > OFF_M or speed_m_s > 1.5 * self._speed_m_s:
             return None
 
         self._has_seen_walk |= speed_m_s >= STANDS_M_S
-        return scatter_around(position, velocity * (speed_m_s >= STANDS_M_S), now_s, self._speed_m_s)
+        velocity *= speed_m_s >= STANDS_M_S
+        return SeenWalk((position.real, position.imag), (velocity.real, velocity.imag))
+
+
+def _fit_walk(seen: Sequence[tuple[float, complex]], now_s: float) -> tuple[complex, complex]:
+    """The position at ``now_s`` and the velocity that fit some times and positions best. A vector is x + iy."""
+    times_s, places = zip(*seen, strict=True)
+    mean_s = sum(times_s) / len(seen)
+    middle = sum(places) / len(seen)
+
+    squares = 0.0
+    products = 0j
+    for time_s, place in seen:
+        squares += (time_s - mean_s) ** 2
+        products += (time_s - mean_s) * (place - middle)
+    velocity = products / squares
+    return middle + velocity * (now_s - mean_s), velocity
 
 
 def scatter_around(
-    position: Floats, velocity: Floats, now_s: float, top_m_s: float, spread_m: float = 0.0
+    position: Point | Floats, velocity: Point | Floats, now_s: float, top_m_s: float, spread_m: float = 0.0
 ) -> ParticleTrack:
     """A track whose particles scatter around a measured position (2,), metres, and velocity (2,), m/s.
 
     If the velocity is 0, all particles stand. No particle is faster than ``top_m_s``. The standard deviation of the
     position is the greater of ``spread_m`` and ``SCATTER_M``.
     """
-    noise = np.random.default_rng(abs(round(1e3 * now_s))).normal(size=(2, PARTICLES, 2))
-    velocities = (velocity + SCATTER_M_S * noise[1]) * velocity.any()
-    velocities /= np.maximum(np.hypot(*velocities.T) / top_m_s, 1.0)[:, None]
-    return ParticleTrack(now_s, position + max(SCATTER_M, spread_m) * noise[0], velocities)
+    x, y = position
+    u, v = velocity
+    places = scatter(x, y, max(SCATTER_M, spread_m), _PLACE_ERRORS, math.inf)
+    velocities = scatter(u, v, SCATTER_M_S if u or v else 0.0, _VELOCITY_ERRORS, top_m_s)
+    return ParticleTrack(now_s, places, velocities)

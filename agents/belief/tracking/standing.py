@@ -11,12 +11,16 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
+from itertools import pairwise
+from statistics import median
 from typing import Final
 
 import numpy as np
 
 from agents.belief.locating.latest_ranges import ReadRange
+from agents.belief.tracking.track import find_quantile
 from planning.arrays import Bools, Floats
+from planning.samples.particles import find_agreeing
 
 WINDOW_S: Final = 3.0
 """Time over which the ranges have to agree with one position."""
@@ -63,7 +67,8 @@ class StandingWatch:
             now_s: the present time.
         """
         stood = positions[:0]
-        if ranges and np.diff([now_s - WINDOW_S, *(one.time_s for one in ranges), now_s]).max() <= self._gap_s:
+        times_s = [now_s - WINDOW_S, *(reading.time_s for reading in ranges), now_s]
+        if ranges and all(later_s - earlier_s <= self._gap_s for earlier_s, later_s in pairwise(times_s)):
             stood = positions[: len(positions) * _repeat(ranges)] if self._has_tag else _agreeing(positions, ranges)
 
         self._since_s = min(self._since_s, now_s) if len(stood) else math.inf
@@ -72,30 +77,40 @@ class StandingWatch:
 
 def _agreeing(positions: Floats, ranges: Sequence[ReadRange]) -> Floats:
     """The positions, out of (n, 2), that agree with nearly all ranges and whose residuals do not drift."""
-    x, y, range_m, bound_m = np.array([(*one.anchor, one.range_m, one.bound_m) for one in ranges]).T
-    residuals_m = np.hypot(positions[:, :1] - x, positions[:, 1:] - y) - range_m
-    rows = np.flatnonzero((np.abs(residuals_m) <= bound_m).mean(axis=1) >= AGREEING_SHARE)
-    for peer in {one.peer for one in ranges}:
-        rows = rows[~_drift(residuals_m[rows][:, [one.peer == peer for one in ranges]])]
-    return np.asarray(positions[rows])
+    read = np.array([(*reading.anchor, reading.range_m, reading.bound_m) for reading in ranges])
+    agreeing: Floats = positions[find_agreeing(positions, read, AGREEING_SHARE)]
+    for peer in {reading.peer for reading in ranges}:
+        if len(agreeing):
+            x, y, range_m, _ = read[[reading.peer == peer for reading in ranges]].T[:, :, None]
+            agreeing = agreeing[~_drift(np.hypot(agreeing[:, 0] - x, agreeing[:, 1] - y) - range_m)]
+    return agreeing
 
 
 def _drift(residuals_m: Floats) -> Bools:
-    """For which of n positions the residuals (n, k) of one radio drift."""
-    if not len(residuals_m) or residuals_m.shape[1] < FEWEST_RANGES:
-        return np.zeros(len(residuals_m), np.bool_)
-    earlier_m, later_m = (np.median(half, axis=1) for half in np.array_split(residuals_m, 2, axis=1))
-    noise_m = np.diff(residuals_m).std(axis=1) / math.sqrt(2.0)
+    """For which of n positions the residuals (k, n) of one radio drift."""
+    if len(residuals_m) < FEWEST_RANGES:
+        return np.zeros(residuals_m.shape[1], np.bool_)
+    half = (len(residuals_m) + 1) // 2
+    earlier_m = find_quantile(residuals_m[:half], 0.5)
+    later_m = find_quantile(residuals_m[half:], 0.5)
+    noise_m = (residuals_m[1:] - residuals_m[:-1]).std(axis=0) / math.sqrt(2.0)
     return np.asarray(np.abs(later_m - earlier_m) > np.maximum(DRIFT_M, DRIFT_NOISES * noise_m))
 
 
 def _repeat(ranges: Sequence[ReadRange]) -> bool:
     """Whether at least one radio has stood for half of the window, and all such radios have repeated their ranges."""
-    repeats = []
-    for peer in {one.peer for one in ranges}:
-        # The columns are time, x, y and range.
-        read = np.array([(one.time_s, *one.anchor, one.range_m) for one in ranges if one.peer == peer])
-        steady = (np.abs(read - np.median(read, axis=0)) <= REPEATS_M).mean(axis=0) >= AGREEING_SHARE
-        if np.ptp(read[:, 0]) >= 0.5 * WINDOW_S and steady[1:3].all():
-            repeats.append(bool(steady[3]))
-    return bool(repeats) and all(repeats)
+    has_stood = False
+    for peer in {reading.peer for reading in ranges}:
+        own = [(reading.time_s, *reading.anchor, reading.range_m) for reading in ranges if reading.peer == peer]
+        times_s, xs, ys, ranges_m = zip(*own, strict=True)
+        if max(times_s) - min(times_s) >= 0.5 * WINDOW_S and _is_steady(xs) and _is_steady(ys):
+            if not _is_steady(ranges_m):
+                return False
+            has_stood = True
+    return has_stood
+
+
+def _is_steady(lengths_m: Sequence[float]) -> bool:
+    """Whether nearly all of some lengths lie within :data:`REPEATS_M` of their median."""
+    middle_m = median(lengths_m)
+    return sum(abs(length_m - middle_m) <= REPEATS_M for length_m in lengths_m) / len(lengths_m) >= AGREEING_SHARE

@@ -311,4 +311,4 @@ def _follow_phone(
 
 def _pairs(numbers: NDArray[np.complex128]) -> Floats:
     """Complex numbers (...) as vectors (..., 2)."""
-    return np.stack([numbers.real, numbers.imag], axis=-1)
+    return np.array(numbers[..., None], order="C").view(np.float64)

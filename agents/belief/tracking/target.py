@@ -10,8 +10,9 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from agents.belief.locating.target_set import TargetSet
-from agents.belief.tracking.track import ParticleTrack
+from agents.belief.tracking.track import ParticleTrack, find_quantile
 from planning.arrays import Floats
+from planning.samples.clouds import measure_from
 from protocol.messages import Point
 
 TASKS_LAG_S: Final = 0.4
@@ -108,7 +109,7 @@ class Target:
             return self.position
 
         places = self.track.places + TASKS_LAG_S * self.track.velocities
-        x, y = places[np.abs(places - np.median(places, axis=0)).sum(axis=1).argmin()].tolist()
+        x, y = places[np.abs(places - find_quantile(places, 0.5)).sum(axis=1).argmin()].tolist()
         return x, y
 
     @property
@@ -116,13 +117,13 @@ class Target:
         """Where the person has probably been, the oldest position first; empty without a track."""
         return [] if self.track is None else [one.place for one in self.track.footprints]
 
-    @property
+    @cached_property
     def best_guess(self) -> tuple[Point, float] | None:
         """The likeliest position, and the radius that holds 90 % of the particles; None without a track or a path."""
         if self.track is None:
             return (self.announced_path[0], 0.0) if self.announced_path else None
         middle = self.track.middle
-        return middle, float(np.quantile(np.hypot(*(self.track.places - middle).T), 0.9))
+        return middle, float(find_quantile(measure_from(*middle, self.track.places), 0.9))
 
 
 class Glance(NamedTuple):

@@ -13,7 +13,6 @@ ignores a track that rests on steps.
 from __future__ import annotations
 
 import math
-from collections import deque
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import Final
@@ -25,6 +24,7 @@ from agents.belief.locating.height import HeightWatch
 from agents.belief.locating.shared_estimate import SharedEstimate
 from agents.belief.locating.target_set import TargetSet
 from agents.belief.team.latest_reports import LatestReports
+from agents.belief.tracking.drift import Drift
 from agents.belief.tracking.empty_floor import EmptyFloor
 from agents.belief.tracking.evidence import Fix, Moment
 from agents.belief.tracking.explored_part import explored_part
@@ -35,7 +35,7 @@ from agents.belief.tracking.late_steps import LateSteps
 from agents.belief.tracking.likely_place import ON_TIME_S, LikelyPlace, find_likely_place
 from agents.belief.tracking.observations import Observations
 from agents.belief.tracking.particle_filter import ParticleFilter
-from agents.belief.tracking.sightings import SeenPerson, Sightings
+from agents.belief.tracking.sightings import SeenPerson, Sightings, scatter_around
 from agents.belief.tracking.standing import WINDOW_S, StandingWatch
 from agents.belief.tracking.target import Glance, Target
 from agents.belief.tracking.track import ParticleTrack
@@ -43,12 +43,9 @@ from agents.core.briefing import Person, PlanningChoices, Ranging, Team
 from agents.core.periodic import EARLY_S
 from agents.core.role import Effect, Event, Heard, Woken
 from planning.arrays import Floats
+from planning.samples.clouds import find_medoid
 from protocol.keys import AGENT
 from protocol.messages import Envelope, EstimateReport, Point, State, Steps
-
-DRIFT_OVER_S: Final = 2.0
-"""Time over which the velocity of the feasible set's centre is measured. The centre jumps with every range, so a
-shorter time would give only noise."""
 
 BESIDE_M: Final = 0.2
 """A body that scanners see farther than this from the feasible set is somebody else."""
@@ -184,8 +181,7 @@ class RangedTracker:
         """The time of the last track that scanners alone have made."""
         self._has_tag = ranging.tag is not None
         self._standing = StandingWatch(1.0 / ranging.rate_hz, has_tag=self._has_tag)
-        self._middles: deque[tuple[float, Point]] = deque()
-        """Time and centre of the feasible sets of the last :data:`DRIFT_OVER_S`, and of one more; oldest first."""
+        self._drift = Drift(self._space)
 
     def handle(self, event: Event, now_s: float) -> Iterable[Effect]:
         """Take in sightings and steps. If no plan has updated the track, follow the steps or the recorded set."""
@@ -234,11 +230,12 @@ class RangedTracker:
         """
         if (estimate := self._estimate) is None:
             return None
-        region = self._update(now_s)
+        find_region = self._update(now_s)
+        region = None if find_region is None else find_region()
         return Target(
             name=self._person.name,
             region=region,
-            drift_m_s=self._drift_m_s(),
+            drift_m_s=self._drift.measure_m_s(),
             track=None if region is None or self._standby is not None else self.track,
             standing=self._find_standing(now_s),
             ranged_by=estimate.seen_by(now_s),
@@ -298,7 +295,7 @@ class RangedTracker:
             return region.center
         if not len(places):
             return region.center if self._height is None else self._nearest_allowed(self._height, region)
-        x, y = places[np.linalg.norm(places[:, None] - places, axis=2).sum(axis=1).argmin()].tolist()
+        x, y = places[find_medoid(places, takes_roots=False)].tolist()
         return x, y
 
     @property
@@ -329,27 +326,31 @@ class RangedTracker:
         x, y = samples[np.hypot(*(samples - self._space.mean(self.track.places)).T).argmin()].tolist()
         return x, y
 
-    def _update(self, now_s: float) -> TargetSet | None:
-        """Advance the track to the present, and return the present feasible set."""
+    def _update(self, now_s: float) -> Callable[[], TargetSet] | None:
+        """Advance the track to the present, and return the result of :meth:`_defer_region`."""
         self._supply.want_present()
-        region = self._find_region(now_s)
+        find_region = self._defer_region(now_s)
         steps = self._steps_in_use()
         follower = self._supply.filter
         if follower is not None and steps is not None:
-            self._advance_by_steps(follower, steps, region, now_s)
-        elif follower is not None and region is not None:
-            self._advance(follower, region)
-        return region
+            self._advance_by_steps(follower, steps, find_region, now_s)
+        elif follower is not None and find_region is not None:
+            self._advance(follower, find_region, now_s)
+        return find_region
 
-    def _find_region(self, now_s: float) -> TargetSet | None:
-        """The present feasible set. On a partly explored floor, only its explored part."""
+    def _defer_region(self, now_s: float) -> Callable[[], TargetSet] | None:
+        """A function that returns the present feasible set, which a track from scanners does not need.
+
+        On a partly explored floor, it returns only the explored part. None before the first range.
+        """
         estimate = self._estimate
         explored = self._supply.wanted.world.guessed
-        if estimate is None or (region := estimate.target(now_s)) is None:
+        if estimate is None or (find_region := estimate.defer_target(now_s)) is None:
             return None
         if explored is not None and (shape := estimate.state_at(now_s).region) is not None:
-            return explored_part(region, shape, explored, estimate.latest(now_s))
-        return region
+            part = explored_part(find_region(), shape, explored, estimate.latest(now_s))
+            return lambda: part
+        return find_region
 
     def _find_standing(self, now_s: float) -> Floats | None:
         if self.track is None or self._standby is not None or self._estimate is None or not self._finds_standing:
@@ -367,7 +368,7 @@ class RangedTracker:
         track = self.track
         if self._standby is not None or track is None or track.is_stepped or region.time_s >= track.time_s + STANDBY_S:
             self._standby = region
-            self._follow(ParticleTrack(region.time_s, np.array([region.center]), np.zeros((1, 2))), region)
+            self._follow(ParticleTrack(region.time_s, np.array([region.center]), np.zeros((1, 2))), lambda: region)
 
     def _scan(self, time_s: float) -> tuple[Fix | None, EmptyFloor | None]:
         """The evidence of the scanners: a fix of the person, or else the floor that this peer's scan shows empty.
@@ -375,25 +376,26 @@ class RangedTracker:
         The empty floor is used only for a person with a worn tag.
         """
         empty = self.sightings.empty_floor(time_s) if self._has_tag else None
-        if (seen := self.sightings.track(time_s)) is None:
+        if (seen := self.sightings.fit(time_s)) is None:
             return None, empty
 
         # The fix extrapolates a straight walk. If the scan shows nobody there, the person has turned.
-        x, y = self._space.mean(seen.places).tolist()
-        has_turned = empty is not None and seen.velocities.any() and empty.contains(np.array([(x, y)]))[0]
-        is_valid = not has_turned and self._may_be_at((x, y), time_s)
-        return (Fix(seen), None) if is_valid else (None, empty)
+        has_turned = empty is not None and any(seen.velocity) and empty.contains(np.array([seen.position]))[0]
+        if has_turned or not self._may_be_at(seen.position, time_s):
+            return None, empty
+        return Fix(scatter_around(*seen, time_s, self._person.speed_m_s)), None
 
-    def _advance(self, follower: ParticleFilter, region: TargetSet) -> None:
-        """Update the track without steps, to the time of the feasible set."""
+    def _advance(self, follower: ParticleFilter, find_region: Callable[[], TargetSet], now_s: float) -> None:
+        """Update the track without steps."""
         before = self.track
-        fix, empty = self._scan(region.time_s)
+        fix, empty = self._scan(now_s)
         if fix is not None:
             before = None
-            moment = Moment(region.time_s, (fix,))
-            self._sighted_s = region.time_s
+            moment = Moment(now_s, (fix,))
+            self._sighted_s = now_s
         else:
-            moment = self._observations.gather(region.time_s, region, follower.ranging, empty)
+            region = find_region()
+            moment = self._observations.gather(now_s, region, follower.ranging, empty)
             was_stepped = before is not None and before.is_stepped
             if self._standby is not None or was_stepped:
                 before = follower.begin(self._standby or region)
@@ -402,32 +404,23 @@ class RangedTracker:
                 before = follower.on_floor(self.sightings.rewind(before))
 
         self._standby = None
-        self._follow(follower.advance(before, moment), region)
+        self._follow(follower.advance(before, moment), find_region)
 
     def _advance_by_steps(
-        self, follower: ParticleFilter, steps: LateSteps, region: TargetSet | None, now_s: float
+        self, follower: ParticleFilter, steps: LateSteps, find_region: Callable[[], TargetSet] | None, now_s: float
     ) -> None:
         """Update the track with steps, unless it is younger than :data:`FRESH_S`."""
         if self.track is not None and self.track.is_stepped and now_s < self.track.time_s + FRESH_S:
             return
+        region = None if find_region is None else find_region()
         moment = self._observations.gather(now_s, region, follower.ranging, *self._scan(now_s))
         self._standby = None
-        self._follow(steps.advance(follower, moment, self.track), region)
+        self._follow(steps.advance(follower, moment, self.track), find_region)
 
-    def _follow(self, track: ParticleTrack, region: TargetSet | None) -> None:
-        """Store a new track with its footprints, and note the centre of the feasible set for the drift."""
+    def _follow(self, track: ParticleTrack, find_region: Callable[[], TargetSet] | None) -> None:
+        """Store a new track with its footprints, and note the feasible set of its time for the drift."""
         if self.steps is not None and not track.is_stepped:
             self.steps.rest()
         self.track = leave_footprint(self.track, track)
-        if region is not None:
-            self._middles.append((region.time_s, region.center))
-            while len(self._middles) > 1 and self._middles[1][0] <= region.time_s - DRIFT_OVER_S:
-                self._middles.popleft()
-
-    def _drift_m_s(self) -> Point:
-        """The velocity of the feasible set's centre; zero until it has been observed for long enough."""
-        if not self._middles or (lasts_s := self._middles[-1][0] - self._middles[0][0]) < DRIFT_OVER_S / 2:
-            return 0.0, 0.0
-        x0, y0 = self._space.project(self._middles[0][1], self._middles[-1][1])
-        x1, y1 = self._middles[-1][1]
-        return (x1 - x0) / lasts_s, (y1 - y0) / lasts_s
+        if find_region is not None:
+            self._drift.note(track.time_s, find_region)

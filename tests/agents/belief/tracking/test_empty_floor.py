@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 from agents.belief.tracking.empty_floor import EmptyFloor
-from agents.belief.tracking.sightings import SeenPerson, Sightings
+from agents.belief.tracking.sightings import SeenPerson, Sightings, scatter_around
 from agents.robot.steering.person_forecast import rank_paths
 from planning.environment import Environment
 from planning.environment.ray_cast import cast_rays
@@ -41,7 +41,7 @@ def test_a_person_who_vanishes_may_have_turned_where_they_were_last_seen():
     assert sightings.empty_floor(0.5) is None, "no scanner has shown this person yet"
     for step in range(6):
         sightings.note("robot1", SeenPerson("agent", (3.5 + 0.12 * step, 0.8)), 0.1 * step)
-    track = sightings.rewind(sightings.track(0.75))
+    track = sightings.rewind(scatter_around(*sightings.fit(0.75), 0.75, 1.3))
     assert (track.time_s, *track.places.mean(axis=0)) == pytest.approx((0.5, 4.1, 0.8), abs=0.02)
     later = track.places + track.velocities
     assert later[~sightings.empty_floor(0.75).contains(later), 1].min() > 1.0
