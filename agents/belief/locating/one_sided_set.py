@@ -21,7 +21,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, replace
 from functools import lru_cache, partial
-from typing import Final, Protocol
+from typing import Final, Protocol, cast
 
 import numpy as np
 import shapely
@@ -346,7 +346,7 @@ class OneSidedSet:
 
 def disc(centre: Point, radius_m: float) -> shapely.Geometry:
     """A polygon whose corners lie on a circle."""
-    return shapely.polygons(radius_m * _CIRCLE + centre)
+    return cast(shapely.Polygon, shapely.polygons(radius_m * _CIRCLE + centre))
 
 
 def within_disc(shape: shapely.Geometry, centre: Point, radius_m: float) -> shapely.Geometry:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from collections.abc import Sequence
-from typing import Final
+from typing import Final, cast
 
 import numpy as np
 import shapely
@@ -44,9 +44,8 @@ class WalkableGround:
         If no part does, the result is the free point that is nearest to the first piece.
         """
         hulls = _hulls(pieces)
-        region = _valid(
-            shapely.buffer(shapely.geometrycollections(hulls), ROUNDING_M, join_style="mitre", mitre_limit=1.5)
-        )
+        together = cast(shapely.GeometryCollection, shapely.geometrycollections(hulls))
+        region = _valid(shapely.buffer(together, ROUNDING_M, join_style="mitre", mitre_limit=1.5))  # this joins them
         if not self._room.surrounds(region):
             region = self._room.free_part(region)
         if shapely.is_empty(region):
@@ -93,8 +92,7 @@ def _joined(parts: NDArray[np.object_]) -> shapely.Geometry:
     """One geometry of some parts that do not overlap. Polygons need no union for that."""
     if not len(parts) or not all(isinstance(part, shapely.Polygon) for part in parts):
         return shapely.union_all(parts)
-    joined: shapely.Geometry = parts[0] if len(parts) == 1 else shapely.multipolygons(parts)
-    return joined
+    return cast(shapely.Geometry, parts[0] if len(parts) == 1 else shapely.multipolygons(parts))
 
 
 def outlines(pieces: Sequence[Floats]) -> NDArray[np.object_]:

@@ -150,7 +150,8 @@ class ParticleTrack:
     @cached_property
     def middle(self) -> Point:
         """The particle that is nearest to the median of all."""
-        x, y = self.places[measure_from(*find_quantile(self.places, 0.5).tolist(), self.places).argmin()].tolist()
+        median_x, median_y = find_quantile(self.places, 0.5).tolist()
+        x, y = self.places[measure_from(median_x, median_y, self.places).argmin()].tolist()
         return x, y
 
 
