@@ -280,11 +280,11 @@ class Forecaster:
         between_m.flags.writeable = False  # like the table itself, so that the same compiled kernel serves both
         return between_m
 
-    def _weigh(self, starts: Sequence[Floats], velocities: Floats, away_m: Floats, errands: float) -> Floats:
+    def _weigh(self, starts: Floats, velocities: Floats, away_m: Floats, errands: float) -> Floats:
         """The probability (s, n) of each goal for each of s starts, by the module's equations.
 
         Args:
-            starts: each (2,), metres.
+            starts: (s, 2), metres.
             velocities: (s, 2), m/s.
             away_m: (s, n): the lengths from the starts to the goals.
             errands: the share of short walks.
