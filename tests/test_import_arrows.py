@@ -40,7 +40,7 @@ MAY_USE = {
     "planning/training": "planning planning/environment planning/guard planning/links planning/paths",
     "planning/guard": "planning",  # and of that only what GUARD_MAY_USE lists
     "planning/local_grid": "planning planning/environment",
-    "planning/steering": "planning planning/guard planning/links",
+    "planning/steering": "planning planning/guard planning/links planning/paths",
     "planning/scheduling": "planning planning/environment planning/links planning/cells planning/placements",
     "planning/certificate": "planning",  # an independent judge: it shares nothing with those whom it judges
     "planning/motion": "planning planning/environment planning/certificate planning/paths planning/placements"
