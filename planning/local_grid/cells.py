@@ -78,7 +78,7 @@ def mark_rays(
         dx, dy = math.cos(angles_rad[ray]), math.sin(angles_rad[ray])
         first = 0.0 if echoes[ray] else least_m / CELL_M
         last = min(free_m[ray] / CELL_M, 1.5 * size) if free_m[ray] > 0.0 else 0.0
-        for step in range(math.ceil(2.0 * (last - first)) - 1, -1, -1):
+        for step in range(math.ceil(2.0 * max(last - first, 0.0)) - 1, -1, -1):
             along = first + 0.5 * step
             x, y = start_x + along * dx, start_y + along * dy
             if 0.0 <= x < size and 0.0 <= y < size:

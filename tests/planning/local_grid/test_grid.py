@@ -37,3 +37,11 @@ def test_free_floor_hiding_places_and_fixed_hits_are_where_the_geometry_has_them
     assert cells.was_empty.sum() > 500 and shapely.contains_xy(seen.buffer(CELL_M), *points[cells.was_empty].T).all()
     hiding = shapely.multipoints(grid.find_hiding_places(origin, 6.0, 1.0))
     assert not hiding.intersects(seen) and hiding.buffer(3.0 * CELL_M).covers(seen.buffer(0.25).boundary)
+
+
+@pytest.mark.parametrize("least_m", [3.0, 3.4e38, 1.7e308])
+def test_rays_without_an_echo_show_nothing_within_any_least_range(least_m):
+    grid = LocalGrid(0.1)
+    grid.add_rays(np.zeros((360, 2)), ANGLES_RAD, np.full(360, 3.0), np.zeros(360, np.bool_), 1.0, least_m)
+    points = np.random.default_rng(0).uniform(-4.0, 4.0, (1000, 2))
+    assert (grid.read(points, 1.0).free_s == -math.inf).all()
