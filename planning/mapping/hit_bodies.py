@@ -11,8 +11,9 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
+from planning.extremes import find_bounds, find_least
 from planning.kernel import borrowing, callee, kernel
-from planning.mapping.moved_hits import find_bounds, find_runs, group
+from planning.mapping.moved_hits import find_runs, group
 from planning.segments import distance_to_segment
 
 DEPTH_M: Final = 0.15
@@ -121,8 +122,8 @@ def _find_teammate(
     is_own = np.zeros(len(hits), np.bool_)
     count = 0
     for _ in range(len(hits)):
-        nearest = _find_least(away_m)
-        if nearest < 0:
+        nearest = find_least(away_m)
+        if away_m[nearest] == math.inf:
             break
 
         away_m[nearest] = math.inf
@@ -147,16 +148,3 @@ def _append_run(body: Floats, count: int, hits: Floats, runs: Ints, first: int) 
             body[count, 0], body[count, 1] = hits[hit, 0], hits[hit, 1]
             count += 1
     return count
-
-
-@borrowing
-@callee
-def _find_least(values: Floats) -> int:
-    """The index of the least finite value; −1 if there is none."""
-    found = -1
-    least = math.inf
-    for index in range(len(values)):
-        if values[index] < least:
-            found = index
-            least = values[index]
-    return found

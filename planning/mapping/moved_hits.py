@@ -7,8 +7,8 @@ import math
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.kernel import borrowing, callee, kernel
-from planning.segments import Bounds
+from planning.extremes import find_bounds
+from planning.kernel import kernel
 
 
 @kernel
@@ -25,18 +25,6 @@ def find_near(points: Floats, others: Floats, within_m: float) -> Bools:
                 is_near[p] = True
                 break
     return is_near
-
-
-@borrowing
-@callee
-def find_bounds(points: Floats) -> Bounds:
-    """The rectangle around some points (p, 2). Without points, its sides are infinitely far on the wrong side."""
-    left, bottom = math.inf, math.inf
-    right, top = -math.inf, -math.inf
-    for p in range(len(points)):
-        left, bottom = min(left, points[p, 0]), min(bottom, points[p, 1])
-        right, top = max(right, points[p, 0]), max(top, points[p, 1])
-    return left, bottom, right, top
 
 
 @kernel

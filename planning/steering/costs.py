@@ -12,6 +12,7 @@ from typing import Final
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
+from planning.extremes import find_least
 from planning.guard.body import Dynamics
 from planning.kernel import borrowing, callee, kernel
 from planning.links.link_kernels import LinkTables, linked_from, locate
@@ -213,16 +214,6 @@ def _stays(places: Floats, row: int, k: int) -> bool:
     return k > 0 and places[row, k, 0] == places[row, k - 1, 0] and places[row, k, 1] == places[row, k - 1, 1]
 
 
-@borrowing
-@callee
-def _find_least(values: Floats) -> int:
-    """The index of the first least value."""
-    least = 0
-    for i in range(1, len(values)):
-        least = i if values[i] < values[least] else least
-    return least
-
-
 @kernel
 def measure_breaks(
     tracks: Floats,
@@ -295,7 +286,7 @@ def measure_breaks(
     waiting = so_far.copy()
     first = np.zeros(MOMENTS, np.int64)  # the member that was linked last is tried first
     for _ in range(len(tracks)):
-        c = _find_least(waiting)
+        c = find_least(waiting)
         total = waiting[c]
         if total >= cheapest[wanted - 1]:
             break
