@@ -15,6 +15,7 @@ import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
+from agents.belief.locating.target_set import fill_rings
 from agents.core.call_status import GivenUp, calling
 from agents.core.interrupts import LOOK_S, interrupt
 from agents.core.plug_ins import EstimatorChoice, is_users
@@ -151,5 +152,5 @@ def _read_numbers(value: object) -> list[float]:
 def region_of(report: EstimatorReport) -> BaseGeometry | None:
     """The region or the disc of an answer, in metres in the map frame; None if it has only a position."""
     if report.outline:
-        return shapely.build_area(shapely.union_all([shapely.LinearRing(ring) for ring in report.outline]))
+        return fill_rings(report.outline)
     return None if report.radius_m is None else shapely.Point(report.position).buffer(report.radius_m)

@@ -11,12 +11,11 @@ from dataclasses import dataclass, field
 from typing import Final, Protocol
 
 import numpy as np
-import shapely
 
 from agents.belief.locating.announced_place import AnnouncedPlace
 from agents.belief.locating.height import HeightWatch
 from agents.belief.locating.shared_estimate import SharedEstimate
-from agents.belief.locating.target_set import TargetSet
+from agents.belief.locating.target_set import TargetSet, fill_rings
 from agents.core.briefing import Ranging
 from agents.reporting.alarms import Concern
 from planning.arrays import Bools, Floats
@@ -160,7 +159,7 @@ class RangedInView:
         if height is None:
             return AgentRegion(position, age_s, target.area_m2, target.rings, guesses=guesses)
         rings = tuple(tuple(ring) for ring, _, _ in height.narrow(target.rings, now_s))
-        area_m2 = target.area_m2 if len(rings) == len(target.rings) else _enclosed_m2(rings)
+        area_m2 = target.area_m2 if len(rings) == len(target.rings) else fill_rings(rings).area
         return AgentRegion(position, age_s, area_m2, rings, height.storeys(rings, position, now_s), guesses)
 
     def seen_from(self, peer: str, place: Point, now_s: float) -> bool | None:
@@ -198,8 +197,3 @@ class RangedInView:
         """What is wrong with the barometers."""
         faults = () if self._height is None else self._height.faults(now_s)
         return [Concern("barometer_faulty", fault.text, fault.remedy, fault.peer) for fault in faults]
-
-
-def _enclosed_m2(rings: tuple[tuple[Point, ...], ...]) -> float:
-    """The area that some rings enclose, without their holes."""
-    return float(shapely.build_area(shapely.union_all([shapely.LinearRing(one) for one in rings if len(one) > 2])).area)

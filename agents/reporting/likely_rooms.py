@@ -27,6 +27,7 @@ import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
+from agents.belief.locating.target_set import fill_rings
 from agents.belief.tracking.likely_place import COMPARED, LikelyPlace
 from agents.core.wording import space_of
 from agents.reporting.agent_in_view import AgentRegion
@@ -148,10 +149,8 @@ def _divide(
     outline: tuple[tuple[Point, ...], ...], rooms: tuple[Room, ...], space: Space
 ) -> tuple[Mapping[_Place, float], Sequence[Room]]:
     """The area of a region in each place that it touches, m², and the rooms near the region, the smallest first."""
-    rings = [shapely.LinearRing(ring) for ring in outline if len(ring) > 2]
-    if not rings:
+    if (rest := fill_rings(outline)).is_empty:
         return {}, []
-    rest = shapely.build_area(shapely.union_all(rings))
     distances_m = shapely.distance([room.polygon for room in rooms], rest) if rooms else ()
     near = [room for room, away_m in zip(rooms, distances_m, strict=True) if away_m <= DOORWAY_M]
     near.sort(key=lambda room: room.polygon.area)  # where rooms overlap, the smallest one counts

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import accumulate
 from typing import Final
@@ -54,7 +55,8 @@ class TargetSet:
     samples: tuple[Point, ...]
     """Corners of the set, and grid points inside it. All are in free space, and none is in a sliver. Never empty."""
     rings: tuple[tuple[Point, ...], ...]
-    """Outlines of the set's parts and of their holes. The first point is not repeated at the end."""
+    """Outlines of the set's parts and of their holes. The first point is not repeated at the end. Outlines may cross
+    where the set is thinner than :data:`SIMPLER_M`, so read them with :func:`fill_rings`."""
     area_m2: float
     newest_s: float
     """Time of the newest range that the set takes into account."""
@@ -103,6 +105,11 @@ def describe(region: shapely.Geometry) -> TargetSet:
         area_m2=sum(areas_m2),
         newest_s=math.nan,
     )
+
+
+def fill_rings(rings: Sequence[Sequence[Point]]) -> shapely.Geometry:
+    """The valid region that some outlines enclose, even if they cross. A ring within another is a hole."""
+    return shapely.build_area(shapely.union_all([shapely.LinearRing(ring) for ring in rings if len(ring) > 2]))
 
 
 def _list_rings(polygon: shapely.Polygon) -> list[Floats]:

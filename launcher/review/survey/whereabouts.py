@@ -12,6 +12,7 @@ from typing import Final, NamedTuple
 import numpy as np
 import shapely
 
+from agents.belief.locating.target_set import fill_rings
 from agents.mission import Mission, brief
 from launcher.review.survey.stepped_walk import SAMPLES, follow_steps
 from launcher.review.trace.mission_trace import MissionTrace, Trail
@@ -105,10 +106,7 @@ def _find_regions(name: str, trace: MissionTrace) -> dict[int, shapely.Geometry]
         second = round(time_s)
         if one.agent == name and one.rings and abs(time_s - second) <= 0.5 * FRESH_S:
             smallest[second] = min(smallest.get(second, (np.inf, one.rings)), (one.area_m2, one.rings))
-    regions = {
-        second: shapely.build_area(shapely.MultiLineString([(*ring, ring[0]) for ring in rings]))
-        for second, (_, rings) in smallest.items()
-    }
+    regions = {second: fill_rings(rings) for second, (_, rings) in smallest.items()}
     return {second: region for second, region in regions.items() if not region.is_empty}
 
 
