@@ -77,7 +77,7 @@ MAY_USE = {
     "agents/policies": "planning/environment planning/links planning/paths planning/placements planning/steering"
     " planning/training planning/trees planning/world protocol/messages",
     "agents/estimators": "estimation/ellipsoids estimation/measurements planning/environment protocol/messages",
-    "agents/reporting": "planning/environment planning/links planning/radio planning/world protocol"
+    "agents/reporting": "planning/environment planning/links planning/radio planning/samples planning/world protocol"
     " protocol/carrying protocol/election protocol/messages protocol/relaying",
     "agents/ros2": "planning/environment planning/map_files protocol/messages",
     "agents/leader": "planning/environment planning/links planning/paths planning/placements planning/radio"

@@ -33,6 +33,7 @@ from agents.core.wording import space_of
 from agents.reporting.agent_in_view import AgentRegion
 from planning.arrays import Floats
 from planning.environment.named_rooms import Room, room_at
+from planning.samples.clouds import find_medoid
 from planning.space import Space
 from protocol.messages import MOST_LIKELY, LikelyRoom, Point
 
@@ -188,7 +189,7 @@ def _places_of(positions: Floats, near: Sequence[Room], space: Space) -> list[_P
 
 def _middle_one(positions: Floats) -> Point:
     """The medoid of some positions (n, 2): the position with the least sum of distances to the others."""
-    x, y = positions[np.linalg.norm(positions[:, None] - positions, axis=2).sum(axis=1).argmin()].tolist()
+    x, y = positions[find_medoid(positions, takes_roots=False)].tolist()
     return x, y
 
 

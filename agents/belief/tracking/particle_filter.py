@@ -124,7 +124,7 @@ class ParticleFilter:
 
         is_stepped = before is not None and before.is_stepped
         if fix := next((one for one in moment.evidence if isinstance(one, Fix)), None):
-            return replace(fix.seen, places=pulled_inside(self._room, fix.seen.places), is_stepped=is_stepped)
+            return replace(self.on_floor(fix.seen), is_stepped=is_stepped)
 
         chance = _chance_at(moment.time_s)
         if before is None or not (is_stepped or renewal.can_go_on(before, moment, self._speed_m_s)):
