@@ -291,7 +291,7 @@ class TightSet:
         rule.reset(_Union(pieces, counts, union.checked[which], union.annuli, area), rule.rejections)
 
     def split(self, gap_m: float) -> list[TightSet]:
-        """The parts of the set whose pieces have bounding boxes more than ``gap_m`` apart. O(m²) for m pieces.
+        """The set's parts: no piece's bounding box is within ``gap_m`` of one in another part. O(m²) for m pieces.
 
         Raises:
             NothingMeasured: there is no set yet.
@@ -425,7 +425,8 @@ class TightSet:
         The corners of polygon i are the rows from offset i up to offset i + 1.
         """
         union = self._union
-        return convex_pieces.list_corners(union.pieces, union.counts, *self._origin or (0.0, 0.0))
+        origin_x, origin_y = self._origin or (0.0, 0.0)
+        return convex_pieces.list_corners(union.pieces, union.counts, origin_x, origin_y)
 
     def contains(self, points: ArrayLike) -> NDArray[np.bool_]:
         """Which points are in the set.

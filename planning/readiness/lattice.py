@@ -124,9 +124,8 @@ class Lattice:
         corners = table[:, np.flatnonzero(onward_m <= 2.0 * self._reach_m)]
         between_m = cdist(positions, positions).astype(np.float32)
         starts, ends = np.triu(~graph.free.visibility_matrix(positions)).nonzero()
-        between_m[starts, ends] = between_m[ends, starts] = (corners[starts] + corners[ends]).min(
-            axis=1, initial=np.inf
-        )
+        bent_m = (corners[starts] + corners[ends]).min(axis=1, initial=np.inf)
+        between_m[starts, ends] = between_m[ends, starts] = bent_m
         between_m[0] = between_m[:, 0] = np.concatenate([[0.0], onward_m[near], to_grid_m])
         between_m = np.minimum(between_m, between_m[0, :, None] + between_m[0])
         return Neighbourhood(positions, np.concatenate([[-1], near, np.full(len(grid), -1)]), between_m, table)

@@ -18,7 +18,7 @@ from planning.environment import Environment
 from planning.environment.piece_distance import JoinedPolygons
 
 ROUNDING_M: Final = 1e-4
-"""Convex pieces are widened by this before they are joined, so that very thin pieces remain polygons."""
+"""Convex pieces are widened by this when they are joined, so that very thin pieces remain polygons."""
 
 SEGMENTS: Final = 4
 """Number of segments that approximate a quarter of a circle."""

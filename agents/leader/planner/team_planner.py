@@ -358,6 +358,8 @@ def _time_in_sight(roadmap: Roadmap, plan: Plan, request: PlanRequest, target: T
     watcher = request.onset.places[last_relay(plan) or roadmap.team.base]
     gone_m = request.lead_s * speed_m_s
     in_reach_m = request.links.max_length_m - float(np.hypot(*(possible - watcher).T).max()) - gone_m
+
+    # `time_in_sight` takes long, even to find that the person may be hidden already.
     sight = request.links.sight
     if in_reach_m <= 0.0 or not np.all(sight.line_of_sight(watcher, possible[sight.contains(possible)])):
         return 0.0
