@@ -111,6 +111,7 @@ def _walk(
     """Return the region after one scan, in a window that has moved by (di, dj) nodes.
 
     ``walked`` is in hundredths of a cell. ``passed`` says which cells around the nodes a ray has passed.
+    ``bodies`` (b, 2) and ``walls`` (w, 5) are in the map frame, whose origin is (zero_x, zero_y) cells into the window.
     """
     is_open = np.ones((NODES, NODES), np.bool_)
     _close_beside_walls(is_open, walls, zero_x, zero_y)

@@ -39,8 +39,8 @@ def find_blind_corners(x: float, y: float, reach_m: float, corners: Floats, tria
 def measure_walks(ends: Floats, groups: Floats, reach_m: float, corners: Floats, triangles: Triangulation) -> Floats:
     """Return a lower bound (g, e) on the walk from each group of places to each of ``ends`` (e, 2), up to the reach.
 
-    A walk begins at any place of its group, of which ``groups`` (g, n, 2) has g. It is straight, or makes its last bend
-    at a corner that is blind as seen from the walk's end. ``corners`` is as in :func:`find_blind_corners`.
+    ``groups`` is (g, n, 2). A walk begins at any of its group's n places. It is straight, or makes its last bend at a
+    corner that is blind as seen from the walk's end. ``corners`` is as in :func:`find_blind_corners`.
     """
     walks_m = np.empty((len(groups), len(ends)))
     for end in range(len(ends)):

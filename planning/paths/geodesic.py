@@ -120,7 +120,8 @@ class GeodesicMap:
             triangles = self.environment.triangles
             legs = find_all_legs(hidden, *self.paths[:2], triangles)
             reached = reach_corners(x, y, triangles, self.paths, float(within_m))
-            found[~is_seen] = finish(x, y, hidden, is_seen[~is_seen], *legs, reached, triangles)
+            none_in_view = np.zeros(len(hidden), np.bool_)
+            found[~is_seen] = finish(x, y, hidden, none_in_view, *legs, reached, triangles)
         return found
 
     def check_free(self, points: Floats) -> None:

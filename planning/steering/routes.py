@@ -94,8 +94,8 @@ def sample_within(
         path: (m, 2): the path.
         length_m: its length.
         spacing_m: the distance between two points.
-        x: the window's middle.
-        y: the window's middle.
+        x: the x of the window's middle.
+        y: its y.
         half_m: half the window's width. No more than three times this length of the path is sampled.
     """
     reaches_end = length_m <= 3.0 * half_m

@@ -42,8 +42,10 @@ def draw_capsules(clearances: Floats, x0: float, y0: float, cell_m: float, capsu
         radius_m = capsules[w, 4]
         left, right = _find_nodes(ax, bx, most_m + radius_m, x0, cell_m, len(clearances))
         low, high = _find_nodes(ay, by, most_m + radius_m, y0, cell_m, len(clearances))
+        if high <= low:  # a negative end of a slice would count from the other side
+            continue
 
-        for i in range(left, right if low < high else left):
+        for i in range(left, right):
             column = clearances[i, low:high]  # the compiler vectorises a loop over a whole array
             for j in range(len(column)):
                 off_m = distance_to_segment(x0 + i * cell_m, y0 + (low + j) * cell_m, ax, ay, bx, by)

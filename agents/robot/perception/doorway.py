@@ -1,4 +1,4 @@
-"""Finds the narrow door that a robot is at, and measures it in a scan.
+"""Measures the narrow door that a robot is at, over several scans (see :mod:`planning.local_grid.door_openings`).
 
 A door is seldom just where the map has it. A robot with a *door margin* (a smaller clearance from walls, for narrow
 doors) has no room for that error, so it steers by the jambs as its scanner sees them. A *hit* is a point of a scan.

@@ -134,7 +134,7 @@ class HazardFinder(ABC):
     ) -> Hazard:
         """The hazard of a person who was ``behind_m`` behind some points (n, 2), ``age_s`` ago.
 
-        By default, the person walks at the robot at full speed.
+        By default, the person walks at the robot at full speed. No ``away_m_s`` may say that they come faster.
         """
         touch_m = for_each(places, self._touch_m - behind_m)
         away_m_s = for_each(places, -self._speed_m_s if away_m_s is None else away_m_s)
