@@ -23,6 +23,17 @@ Bounds: TypeAlias = tuple[float, float, float, float]
 """A rectangle along the axes: its least x and y, and its greatest x and y."""
 
 
+@kernel
+def measure_from(x: float, y: float, points: Floats) -> Floats:
+    """The distances (n,) from a position to points (n, 2)."""
+    distances = np.empty(len(points))
+    for row in range(len(points)):
+        dx = points[row, 0] - x
+        dy = points[row, 1] - y
+        distances[row] = math.sqrt(dx * dx + dy * dy)
+    return distances
+
+
 @callee
 def offset_from_segment(x: float, y: float, ax: float, ay: float, bx: float, by: float) -> tuple[float, float]:
     """The vector to the point (x, y) from the nearest point of the segment between a and b."""

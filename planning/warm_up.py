@@ -123,10 +123,11 @@ def propose_chains() -> None:
 
 def sum_up_samples() -> None:
     """Describe a region by samples, and sum up some particles and goals."""
-    from planning.samples.clouds import cluster, find_centre, find_medoid, measure_from, spread_out
+    from planning.samples.clouds import cluster, find_centre, find_medoid, spread_out
     from planning.samples.goals import choose_goals, sum_passing
     from planning.samples.particles import find_agreeing, interpolate, scatter, turn
     from planning.samples.rings import lay_grid, simplify_ring
+    from planning.segments import measure_from
 
     ring = POINTS[[0, 1, 3, 0]]
     simplify_ring(ring, 0.01)
@@ -472,13 +473,13 @@ def watch_floor() -> None:
 def sort_hits() -> None:
     """Group the hits of a scan into bodies, and its rays into sectors."""
     from planning.mapping import degrees, hit_bodies, moved_hits
-    from planning.segments import list_capsules_within
+    from planning.segments import list_capsules_within, measure_from
 
     discs = list_capsules_within(1.0, 1.0, np.ones((1, 5)), 1.0)
     moved_hits.find_near(POINTS, POINTS, 0.1)
     moved_hits.find_runs(POINTS, 0.1)
     moved_hits.group(POINTS, 0.1)
-    moved_hits.measure_distances(POINTS, 0.0, 0.0)
+    measure_from(0.0, 0.0, POINTS)
     hit_bodies.width_m(POINTS)
     hit_bodies.centre_of(POINTS, 0.0, 0.0)
     hit_bodies.find_disc_centres(POINTS, 0.0, 0.0, 0.2, 0.1, 1.0)

@@ -26,9 +26,9 @@ from agents.robot.perception.scan_memory import FOLLOWED_M
 from estimation.measurements.range_log import TimedRange
 from planning.arrays import Bools, Floats
 from planning.mapping.hit_bodies import find_disc_centres
-from planning.mapping.moved_hits import find_near, find_runs, measure_distances
+from planning.mapping.moved_hits import find_near, find_runs
 from planning.mapping.scan_grid import REACH_M
-from planning.segments import find_clear
+from planning.segments import find_clear, measure_from
 from planning.unfolding import Unfolding
 from protocol.messages import Point
 from protocol.messages.envelope import TRAFFIC
@@ -194,7 +194,7 @@ def on_walkers(origin: Point, hits: Floats, on_open_floor: Bools, movers: Sequen
     if not on_open_floor.any():
         return on_open_floor
     runs, widths_m = find_runs(hits, STEP_M)
-    walks = (widths_m <= LEGS_M)[runs] & (measure_distances(hits, *origin) > FOLLOWED_M - WALKED_M)
+    walks = (widths_m <= LEGS_M)[runs] & (measure_from(*origin, hits) > FOLLOWED_M - WALKED_M)
     for mover in movers:
         if not mover.stands or (mover.has_walked and mover.seen_s < mover.moved_s + PAUSE_S):
             walks |= find_near(hits, mover.hits, STEP_M)
@@ -213,7 +213,7 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
     if around is not None:
         centre = tuple(around.met(np.array([(*centre, *centre, radius_m)]), REACH_M)[0, :2])
     walked_m = person.speed_m_s * min(max(now_s - known[1], 0.0), OLD_S)
-    beyond_m = measure_distances(hits, *centre) - (radius_m + walked_m + person.radius_m + 0.1)
+    beyond_m = measure_from(*centre, hits) - (radius_m + walked_m + person.radius_m + 0.1)
     if located.may_lie(now_s):  # if the body became an obstacle in the map, the feasible set would exclude the person
         return np.asarray(beyond_m <= BODY_M)
 
@@ -225,14 +225,14 @@ def _on_person(located: LocatedPerson, hits: Floats, now_s: float, around: Unfol
     strides_m = swing_m * (widths_m <= LEGS_M)[runs]
     near: Bools = beyond_m <= strides_m
     if (own := _fresh_range(located, now_s)) is not None:
-        off_m = np.abs(measure_distances(hits, *own.anchor) - own.range_m)
+        off_m = np.abs(measure_from(*own.anchor, hits) - own.range_m)
         near &= off_m <= _slack_m(person, own, now_s) + person.radius_m + strides_m
     return near if radius_m <= SURE_M else np.asarray(near & (widths_m <= WIDEST_M)[runs])
 
 
 def _fit_range(centres: Floats, person: Person, own: TimedRange, now_s: float) -> Bools:
     """Which centres (b, 2) are as far from the anchor of a range as the person may be by now."""
-    return np.asarray(np.abs(measure_distances(centres, *own.anchor) - own.range_m) <= _slack_m(person, own, now_s))
+    return np.asarray(np.abs(measure_from(*own.anchor, centres) - own.range_m) <= _slack_m(person, own, now_s))
 
 
 def _may_explain(located: LocatedPerson, centres: Floats, now_s: float) -> bool:

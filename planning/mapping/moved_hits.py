@@ -28,15 +28,6 @@ def find_near(points: Floats, others: Floats, within_m: float) -> Bools:
 
 
 @kernel
-def measure_distances(points: Floats, x: float, y: float) -> Floats:
-    """The distance (p,) of each point (p, 2) from (x, y)."""
-    away_m = np.empty(len(points))
-    for p in range(len(points)):
-        away_m[p] = math.sqrt((points[p, 0] - x) ** 2 + (points[p, 1] - y) ** 2)
-    return away_m
-
-
-@kernel
 def find_runs(points: Floats, gap_m: float) -> tuple[Ints, Floats]:
     """Split points (p, 2) wherever the step to the next one is longer than a gap. O(p).
 

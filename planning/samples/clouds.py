@@ -10,17 +10,6 @@ from planning.arrays import Floats, Ints
 from planning.kernel import borrowing, callee, kernel
 
 
-@kernel
-def measure_from(x: float, y: float, points: Floats) -> Floats:
-    """The distances (n,) from a position to points (n, 2)."""
-    distances = np.empty(len(points))
-    for row in range(len(points)):
-        dx = points[row, 0] - x
-        dy = points[row, 1] - y
-        distances[row] = math.sqrt(dx * dx + dy * dy)
-    return distances
-
-
 @borrowing
 @kernel
 def find_centre(points: Floats) -> int:

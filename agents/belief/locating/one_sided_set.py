@@ -36,7 +36,7 @@ from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.visible_region import visible_region
-from planning.samples.clouds import measure_from
+from planning.segments import measure_from
 from protocol.messages import Point
 
 CACHE_SIZE: Final = 1024

@@ -18,8 +18,7 @@ from agents.belief.tracking.evidence import Walks
 from planning.arrays import Bools, Floats
 from planning.local_grid.blank_rays import BODY_M
 from planning.mapping.moved_hits import find_near
-from planning.samples.clouds import measure_from
-from planning.segments import find_clear
+from planning.segments import find_clear, measure_from
 from protocol.messages import Point
 
 FARTHEST_M: Final = 9.0

@@ -27,8 +27,8 @@ from planning.building_limits import STAIRS_M_S
 from planning.environment import Environment
 from planning.paths.geodesic_table import GeodesicTable
 from planning.paths.walking_on import walk_on
-from planning.samples.clouds import measure_from
 from planning.samples.particles import turn
+from planning.segments import measure_from
 
 VEERS_RAD: Final = 0.25
 """Standard deviation of a particle's change of heading within a second."""

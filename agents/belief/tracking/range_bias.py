@@ -25,7 +25,7 @@ from agents.belief.locating.latest_ranges import ReadRange
 from agents.belief.tracking.track import RadioBias
 from agents.core.briefing import Tag
 from planning.arrays import Bools, Floats
-from planning.samples.clouds import measure_from
+from planning.segments import measure_from
 
 SCATTER_M: Final = 0.15
 """Standard deviation of the errors in sight. Real ranges scatter by only 0.1 m, but the particles are too few for such

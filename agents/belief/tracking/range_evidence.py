@@ -22,7 +22,7 @@ from agents.belief.tracking.range_bias import chance_of_answer, fit_range
 from agents.core.briefing import Tag
 from planning.arrays import Floats
 from planning.links.link_model import LinkModel
-from planning.samples.clouds import measure_from
+from planning.segments import measure_from
 
 MISSED_LIKELIHOOD: Final = 0.1
 """Probability that a peer gets no answer to one request, although it has a link to the person. If several peers have

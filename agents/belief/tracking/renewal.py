@@ -27,7 +27,7 @@ from agents.belief.tracking.track import Gait, ParticleTrack
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
-from planning.samples.clouds import measure_from
+from planning.segments import measure_from
 from planning.space import Space
 from protocol.messages import Point
 

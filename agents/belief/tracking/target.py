@@ -12,7 +12,7 @@ import numpy as np
 from agents.belief.locating.target_set import TargetSet
 from agents.belief.tracking.track import ParticleTrack, find_quantile
 from planning.arrays import Floats
-from planning.samples.clouds import measure_from
+from planning.segments import measure_from
 from protocol.messages import Point
 
 TASKS_LAG_S: Final = 0.4

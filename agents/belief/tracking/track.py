@@ -14,7 +14,7 @@ from typing import Final, NamedTuple
 import numpy as np
 
 from planning.arrays import Bools, Floats, Ints
-from planning.samples.clouds import measure_from
+from planning.segments import measure_from
 from protocol.messages import Point
 
 PARTICLES: Final = 400

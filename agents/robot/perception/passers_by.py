@@ -29,8 +29,8 @@ from planning.local_grid.cells import GONE_S, STAYS_S
 from planning.local_grid.grid import Cells
 from planning.local_grid.obstacle_discs import find_leg_runs
 from planning.mapping.hit_bodies import DEPTH_M, JOINED_M, SMEAR_M, centre_of, width_m
-from planning.mapping.moved_hits import find_near, group, measure_distances
-from planning.segments import find_clear
+from planning.mapping.moved_hits import find_near, group
+from planning.segments import find_clear, measure_from
 from protocol.messages import Point
 
 GAP_M = 0.2
@@ -192,7 +192,7 @@ def follow(
     kept = []
     for mover, rows in bodies.items():
         is_left[rows] = False
-        remains = measure_distances(hits, *mover.first) < 2.0 * DEPTH_M
+        remains = measure_from(*mover.first, hits) < 2.0 * DEPTH_M
         remains[rows] = False
         own = hits[rows]
         mover.note(own, centre_of(own, *origin), time_s, is_fresh=True, has_left=not remains.any())
@@ -202,7 +202,7 @@ def follow(
     for mover in (one for one in movers if one not in bodies):
         ahead = mover.hits + np.subtract(mover.expected(time_s), mover.centre)
         if (is_same := is_left & find_near(hits, np.concatenate([mover.hits, ahead]), STEP_M)).any():
-            is_same &= measure_distances(hits, *mover.stepped) < GATE_M
+            is_same &= measure_from(*mover.stepped, hits) < GATE_M
             if not mover.stands:  # otherwise the mover would stick to furniture that it has passed closely
                 is_same &= ~(mapped & cells.is_fixed)
         if is_same.any():

@@ -34,8 +34,8 @@ from planning.local_grid.blank_rays import BODY_M, explain_blanks, find_cover
 from planning.local_grid.grid import LocalGrid
 from planning.local_grid.hidden_walker import HiddenWalker
 from planning.mapping.hit_bodies import find_teammates
-from planning.mapping.moved_hits import find_near, measure_distances
-from planning.segments import find_clear, list_capsules_within
+from planning.mapping.moved_hits import find_near
+from planning.segments import find_clear, list_capsules_within, measure_from
 from planning.space import Space
 from protocol.messages import Point
 
@@ -182,7 +182,7 @@ class ScanMemory:
         silent_s, is_out = self.rays.measure_silence(scan, tells, time_s)
 
         # Hits on no wall and no teammate may be movers.
-        away_m = measure_distances(hits, *origin)
+        away_m = measure_from(*origin, hits)
         near = list_capsules_within(*origin, walls, self._followed_m + ON_WALL_M)
         (rows,) = ((away_m < self._followed_m) & find_clear(hits, near, ON_WALL_M)).nonzero()
         if self.space.building is None:

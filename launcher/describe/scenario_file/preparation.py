@@ -304,7 +304,8 @@ def rehearse_planning(mission: Mission, casting: Casting) -> str:
 
     This also loads the code and the tables that planning needs, before mission time begins.
     """
-    import_module("scipy.optimize")  # the first plan may not need it, and a later one must not wait for it
+    for module in ("networkx", "scipy.optimize"):  # the first plan may not need them, and a later one must not wait
+        import_module(module)
     places = {entry.name: entry.start for entry in (mission.base_station, *mission.robots)}
     roadmap = casting.roadmap
     targets = []

@@ -4,10 +4,11 @@ import numpy as np
 import pytest
 import shapely
 
-from planning.samples.clouds import cluster, find_centre, find_medoid, measure_from, spread_out
+from planning.samples.clouds import cluster, find_centre, find_medoid, spread_out
 from planning.samples.goals import choose_goals, sum_passing
 from planning.samples.particles import find_agreeing, interpolate, scatter, turn
 from planning.samples.rings import lay_grid, simplify_ring
+from planning.segments import measure_from
 
 POINTS = np.random.default_rng(0).normal(size=(80, 2)) * (3.0, 1.0)
 BETWEEN = np.linalg.norm(POINTS[:, None] - POINTS, axis=2)

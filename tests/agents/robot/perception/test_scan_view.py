@@ -157,6 +157,15 @@ def test_dead_reckoning_gives_the_chord_of_a_steady_curve():
     assert log.reckon(2.0, 0.7, 1.2) == pytest.approx(chord, abs=1e-3)
 
 
+def test_a_command_log_forgets_old_motion_although_nothing_is_predicted():
+    log = CommandLog(BODY)
+    for period in range(600):
+        log.tell(0.5, 0.0, 0.2, 0.1 * period)
+
+    assert log.undelayed(59.0, 60.0)[0] == pytest.approx(0.5)
+    assert log.undelayed(0.0, 50.0)[0] == 0.0
+
+
 def test_a_scan_is_read_anew_for_another_body_and_only_then():
     told = brief(MISSION)
     robot = told.team.robots["robot1"]
