@@ -62,7 +62,7 @@ class LinkMemory:
     def _begin_rows(self, links: LinkModel) -> Callable[[float, float], Bools]:
         placements = self._placements
         walls = self._walls(links.sight)
-        return lru_cache(KEPT_POINTS)(lambda x, y: links.between([(x, y)], placements, walls.row(x, y))[0])
+        return lru_cache(KEPT_POINTS)(lambda x, y: links.between_counting([(x, y)], placements, walls.row(x, y))[0])
 
     def _link_placements(self, links: LinkModel) -> Bools:
         return links.matrix(self._placements, self._walls(links.sight).among)

@@ -217,7 +217,7 @@ class LinkModel:
     def matrix(self, points: ArrayLike, counted: Int16s | None = None) -> Bools:
         """Return the direct links among ``points`` (n, 2): (n, n) bool, symmetric, True on the diagonal.
 
-        ``counted`` is as in :meth:`between`.
+        ``counted`` is as in :meth:`between_counting`.
         """
         positions = _read(points)
         if self.radio is None:
@@ -228,11 +228,15 @@ class LinkModel:
         np.fill_diagonal(linked, True)
         return linked
 
-    def between(self, points: ArrayLike, others: ArrayLike, counted: Int16s | None = None) -> Bools:
-        """Return the direct links between ``points`` (m, 2) and ``others`` (n, 2): (m, n) bool.
+    def between(self, points: ArrayLike, others: ArrayLike) -> Bools:
+        """Return the direct links between ``points`` (m, 2) and ``others`` (n, 2): (m, n) bool."""
+        return self.between_counting(points, others, None)
 
-        ``counted`` (m, n), at first zeros, keeps the walls that were counted on links by radio. Pass it again to ask
-        another model on the same map about the same positions, which is then several times as fast.
+    def between_counting(self, points: ArrayLike, others: ArrayLike, counted: Int16s | None) -> Bools:
+        """As :meth:`between`, and keep the walls that are counted on links by radio.
+
+        ``counted`` (m, n) takes the counts, and is all zeros at first. Pass it again to ask another model on the same
+        map about the same positions, which is then several times as fast.
         """
         rows = _read(points)
         columns = _read(others)

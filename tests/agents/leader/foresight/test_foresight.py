@@ -159,8 +159,8 @@ def test_a_robot_goes_round_a_silent_agent_that_stands_between_it_and_the_door()
         ]
     )
     mission = make_mission((0.5, 1.0), (4.2, 3.0), [(1.8, 3.0), (0.6, 5.3)], announces=False, motion="stages")
-    robot = simulate(mission, room, duration_s=3.8).trails[2]
-    assert robot.positions[-1, 0] > 4.2
+    robot = simulate(mission, room, duration_s=6.0).trails[2]
+    assert robot.positions[-1, 0] > 5.0, "it has got past the agent"
 
 
 def test_a_robot_that_would_stay_in_the_only_way_of_another_goes_instead(monkeypatch):

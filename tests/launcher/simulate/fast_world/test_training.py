@@ -125,7 +125,9 @@ def test_the_adapter_gives_a_function_the_observations_and_the_contact_of_its_tr
     assert np.mean(rewards) == outcome.chain > 0.9
 
 
-def test_a_trained_function_keeps_contact_in_the_whole_simulation(scene):
+def test_a_trained_function_keeps_contact_in_the_whole_simulation(tmp_path):
+    """The team is one robot. Two would each count on the other as their relay, and might both leave the corner."""
+    scene = write_scene(tmp_path, starts=[(6.0, 2.0)])
     outcome = prepare(scene, f"{__name__}:Follower+alone", "whole").run(7)
     assert outcome.chain > 0.85 and outcome.policy_share == 1.0 and not outcome.failures
 
