@@ -32,7 +32,6 @@ from agents.belief.locating.walkable_ground import WalkableGround, widened
 from agents.belief.locating.walked_region import WalkedRegion
 from estimation.measurements.learned_bounds import LearnedBounds
 from estimation.measurements.range_log import TimedRange
-from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.environment.visible_region import visible_region
@@ -195,33 +194,17 @@ class OneSidedSteps:
         if math.dist(anchor, (x, y)) > self._margin_m + SIMPLER_M:
             return shape  # the radio is in unexplored space, whose walls nobody knows
         seen = visible_region(self._certain, (x, y))
-        excluded = self._find_excluded(seen, shapely.bounds(shape), anchor, least_m, moved_m)
-        return shape if shapely.is_empty(excluded) else areas(shapely.difference(shape, excluded))
+        if not shapely.intersects(seen, shape):
+            return shape
+        inner = disc(anchor, least_m)
+        near = areas(shapely.intersection(shape, inner))
+        if shapely.is_empty(near):
+            return shape
 
-    def _find_excluded(
-        self, seen: shapely.Geometry, box: Floats, anchor: Point, least_m: float, moved_m: float
-    ) -> shapely.Geometry:
-        """The positions near an anchor that the person cannot have walked to from a hidden position.
-
-        Args:
-            seen: what the radio sees in the certain map. It also sees all positions within the margin of that.
-            box: (4,): the west, south, east and north bounds of the positions that matter.
-            anchor: the position of the radio.
-            least_m: the distance within which positions count as near.
-            moved_m: how far the person may have walked since they answered.
-        """
-        margin_m = self._margin_m + SIMPLER_M
-        around = box + max(margin_m, moved_m) * _OUTWARDS
-
-        # A short step from a hidden position ends within the margin, and leaves the rest of the margin.
-        if (rest_m := min(margin_m - moved_m, 0.5 * least_m)) > 0.0:
-            inner = shapely.clip_by_rect(disc(anchor, least_m - rest_m), *around.tolist())
-            return shapely.buffer(shapely.intersection(seen, inner), rest_m, quad_segs=2)
-
-        # A longer step leads farther into sight, but not from inside a wall.
-        answered = areas(self._room.free_part(shapely.box(*around)))
-        hidden = shapely.difference(answered, shapely.buffer(seen, margin_m, quad_segs=2))
-        return shapely.difference(disc(anchor, least_m), widened(hidden, moved_m))
+        # The person may have answered from a hidden position, and have stepped into sight since.
+        answered = self._room.free_part(shapely.box(*(shapely.bounds(near) + moved_m * _OUTWARDS)))
+        hidden = shapely.difference(areas(answered), shapely.buffer(seen, self._margin_m + SIMPLER_M, quad_segs=2))
+        return areas(shapely.difference(shape, shapely.difference(inner, widened(hidden, moved_m))))
 
     def _walk(self, held: RangedRegion, distance_m: float) -> shapely.Geometry:
         if distance_m > LONG_WALK_M:

@@ -147,7 +147,7 @@ def ignores_the_sequence(patch: Patch) -> None:
         return self.heed(term, warrant, now_s)
 
     patch.setattr(Obedience, "take", take)
-    patch.setattr(PeerShell, "_is_news", lambda _self, _address, _envelope: True)
+    patch.setattr(PeerShell, "_is_news", lambda *_: True)
 
 
 @mutant

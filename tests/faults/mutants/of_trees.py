@@ -89,7 +89,7 @@ def takes_words_on_the_tree_as_they_come(patch: Patch) -> None:
     patch.setattr(
         PeerShell,
         "_is_news",
-        lambda self, address, envelope: is_news(self, address, envelope) or address.kind == "topology",
+        lambda self, key, address, envelope: is_news(self, key, address, envelope) or address.kind == "topology",
     )
 
 

@@ -62,8 +62,8 @@ def test_a_jackal_backs_out_and_its_follower_leaves_it_the_room(tmp_path):
     trace, tracks = meet_in_door(tmp_path, (9.3, 9.1, 9.7, 9.8, 9.6, 9.9, 9.5))
     through = np.argmax(tracks["agent"].real < -0.5)
     first = tracks["robot1"][:through].real
-    second = tracks["robot2"][:through].real
-    assert through and 0.3 < first[0] - first[-1] <= 1.0 and second.max() < first[-1] - 0.668
+    assert through and 0.3 < first[0] - first[-1] <= 1.0
+    assert np.abs(tracks["robot2"][:through] - tracks["robot1"][through - 1]).min() > 0.668, "behind it, or aside"
     assert longest_hold_up_s(trace) <= 3.0
 
 

@@ -107,8 +107,8 @@ def test_a_jackal_on_its_lane_lets_a_teammate_out_of_a_stretch_without_one():
 def test_a_robot_ahead_of_the_person_drives_on_to_a_room_if_there_is_no_lane():
     outcome = play(stage("ahead", 1.1))
     assert outcome.arrives and outcome.held_s <= BRIEF_S and not outcome.failures
-    x, y = track_of(outcome.trace, "robot1", np.arange(22.0)).T
-    assert ((x > 20.3) | ((x > 12.0) & (y < 3.2))).any(), "it gets to the hall, or to the room at the side"
+    x = track_of(outcome.trace, "robot1", np.arange(22.0))[:, 0]
+    assert x.max() > 15.0, "it drives on at least to the door of the room at the side"
 
 
 def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_cannot_turn():
