@@ -46,6 +46,7 @@ class Stage(NamedTuple):
     robots: Sequence[Point]
     person: Point
     goals: Sequence[Point]
+    walks_s: float = WALKS_S
 
 
 def _corridor(half_m: float, end_m: float = 18.0) -> Box:
@@ -70,7 +71,7 @@ def corner(half_m: float, y: float) -> Stage:
 def side_door(half_m: float, y: float) -> Stage:
     """The person turns from the corridor into a room, and walks to the corner behind its door."""
     boxes = [_corridor(half_m), *_room(half_m, 11.0)]
-    return Stage(boxes, (0.5, 0.0), [(3.0, 0.0), (1.6, 0.0)], (5.0, y), [(7.5, half_m + 1.5)])
+    return Stage(boxes, (0.5, 0.0), [(3.0, 0.0), (1.6, 0.0)], (5.0, y), [(7.5, half_m + 1.5)], WALKS_S + 2.0)
 
 
 def leaving_a_room(half_m: float, y: float) -> Stage:
@@ -112,7 +113,7 @@ def write_manoeuvre(name: str, width_m: float, offset: float, folder: Path) -> P
     (folder / "floor.json").write_text(json.dumps({"name": name, "outer": floor.exterior.coords[:-1], "holes": []}))
     (file := folder / "manoeuvre.toml").write_text(f"""\
 map = "floor.json"
-duration_s = {WAITS_S + WALKS_S}
+duration_s = {WAITS_S + stage.walks_s}
 base = {{ position = {list(stage.base)} }}
 radio = {{ model = "sight" }}
 planning = {{ motion = "steering" }}

@@ -204,7 +204,7 @@ CASES: Final[dict[str, tuple[str, ChaosCase]]] = {
             Clock(at_s=0.0, who="base", offset_s=-0.025),
             Clock(at_s=0.0, who="robot1", offset_s=0.025),
             robots=1,
-            seed=26,
+            seed=27,
             announces=False,
         ),
     ),

@@ -37,12 +37,11 @@ def test_a_robot_can_stop_for_whoever_glances_into_a_room(persons, passer_by, wh
     assert not judge(played).failures
 
 
-@pytest.fixture(scope="module")
-def parting():
+def part(seed):
     """Anna turns off at a junction, and Ben walks back past the robots."""
     anna = Walk((5.0, 1.09), ((9.81, 7.78),), pause_s=1.0)
     ben = Walk((5.0, 0.49), ((9.0, 0.49), (1.3, 0.79)), pause_s=1.0)
-    return play(Scene("", JUNCTION, BASE, ((2.7, 0.79), (1.5, 0.79)), (anna, ben), duration_s=17.0))
+    return play(Scene("", JUNCTION, BASE, ((2.7, 0.79), (1.5, 0.79)), (anna, ben), duration_s=17.0, seed=seed))
 
 
 def find_return_s(played):
@@ -51,13 +50,16 @@ def find_return_s(played):
     return broken.at_s + broken.lasted_s
 
 
-def test_a_robot_goes_to_the_corner_at_which_a_person_has_parted_from_the_other(parting):
+def test_a_robot_goes_to_the_corner_at_which_a_person_has_parted_from_the_other():
+    parting = part(0)
     assert not judge(parting).failures
 
     last_s = STEP_S * (len(parting.tracks["anna"]) - 1)
     assert find_return_s(parting) < last_s, "Anna is back in contact"
 
 
-@pytest.mark.xfail(reason="the robots' ranges fit both branches, and the escort heads for the wrong one")
-def test_the_person_who_has_parted_is_back_in_contact_promptly(parting):
-    assert find_return_s(parting) < 16.0
+@pytest.mark.further
+@pytest.mark.xfail(reason="the robots' ranges fit both branches, and the escort may head for the wrong one")
+def test_the_person_who_has_parted_is_back_in_contact_promptly():
+    for seed in range(5):
+        assert find_return_s(part(seed)) < 16.0

@@ -37,7 +37,8 @@ def test_the_relay_in_the_door_lets_the_person_out_of_the_room(announces: bool) 
     person = next(trail for trail in trace.trails if trail.role == "tracked_agent")
     assert math.dist(person.positions[-1], goal) < 0.01
     assert longest_hold_up_s(trace) < 10.0
-    assert announces or longest_hold_up_s(trace) > 0.0, "a robot that knows the route leaves the door in time"
+    relay = next(trail for trail in trace.trails if trail.role == "robot")
+    assert announces or math.dist(relay.positions_at([2.0])[0], (5.0, 2.1)) < 0.6, "it is in the door as they set off"
     figures = measure(trace, ROOMS)
     assert not figures.failures and not figures.agent_walked
 
