@@ -297,7 +297,8 @@ def stop_in_time() -> None:
         persons=[scene.Hazard(None, np.ones((1, 2)), ones, ones, 0.0, 1.0)],
     )
 
-    verdict.judge(around, scene.Commands(ones, ones)).track_of(0)
+    judged = verdict.judge(around, scene.Commands(ones, ones))
+    judged._replace(levels=0 * judged.levels).track_of(0)  # as if the command were permitted
     verdict.judge(around, scene.Commands(ones, ones, POINTS[None].copy()))
     ranged_places.move_towards((0.0, 0.0), POINTS, 0.1, 0.1)
     ranged_places.measure_receding_m_s((0.0, 0.0), POINTS, 1.0, np.ones((2, 4)), 1.0)
