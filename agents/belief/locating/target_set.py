@@ -10,6 +10,7 @@ from typing import Final
 
 import numpy as np
 import shapely
+from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
 from planning.samples.clouds import find_centre, spread_out
@@ -107,7 +108,7 @@ def describe(region: shapely.Geometry) -> TargetSet:
     )
 
 
-def fill_rings(rings: Sequence[Sequence[Point]]) -> shapely.Geometry:
+def fill_rings(rings: Sequence[Sequence[Point]]) -> BaseGeometry:
     """The valid region that some outlines enclose, even if they cross. A ring within another is a hole."""
     return shapely.build_area(shapely.union_all([shapely.LinearRing(ring) for ring in rings if len(ring) > 2]))
 
