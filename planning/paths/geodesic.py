@@ -103,7 +103,7 @@ class GeodesicMap:
     def lengths(self, p: ArrayLike, points: ArrayLike, within_m: float = math.inf) -> Floats:
         """Lengths of the shortest paths from p (2,) to each of ``points`` (n, 2), metres: (n,) float.
 
-        Lengths above ``within_m`` may come out too great, but never below it.
+        A length above ``within_m`` may be overstated, which saves time.
 
         Raises:
             NotInFreeSpace: p or one of the points is no point of the environment.
