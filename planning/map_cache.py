@@ -147,16 +147,18 @@ def _seal(content: bytes | memoryview) -> bytes:
 def _drop_oldest(folder: Path) -> None:
     """Delete the least recently used files until the others fit into the limit."""
     total = 0
-    for status, file in sorted(_list_files(folder), key=lambda entry: -entry[0].st_mtime_ns):
+    for status, name in sorted(_list_files(folder), key=lambda entry: -entry[0].st_mtime_ns):
         total += status.st_size
         if total > MOST_BYTES:
-            file.unlink(missing_ok=True)
+            (folder / name).unlink(missing_ok=True)
 
 
-def _list_files(folder: Path) -> list[tuple[os.stat_result, Path]]:
+def _list_files(folder: Path) -> list[tuple[os.stat_result, str]]:
     """All files, finished or not, except those that other processes delete meanwhile."""
     found = []
-    for file in [*folder.glob("*.npz"), *folder.glob("*.part")]:
-        with contextlib.suppress(OSError):
-            found.append((file.stat(), file))
+    with os.scandir(folder) as entries:  # each write lists the folder, and a glob takes several times as long
+        for entry in entries:
+            if entry.name.endswith((".npz", ".part")):
+                with contextlib.suppress(OSError):
+                    found.append((entry.stat(), entry.name))
     return found
