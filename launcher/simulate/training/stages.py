@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pickle
 import warnings
 from collections.abc import Sequence
 from dataclasses import replace
@@ -49,19 +50,16 @@ class Stage:
 
         # A scenario may name further files, such as a track. A copy has to find them from any working folder.
         file = floor.file.absolute()
-        self._arguments = (
-            replace(floor, file=file, ground=Ground(file, floor.ground.environment)),
-            size,
-            duration_s,
-            key,
-        )
+        self._arguments = replace(floor, file=file, ground=Ground(file, floor.ground.environment)), size, duration_s
+        self._key = key
         _prepared[key] = self
 
     def __deepcopy__(self, memo: object) -> Stage:
         return self
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return _find_stage, self._arguments
+        # The caller's protocol may make the map's arrays writable, and all kernels would be compiled again for those.
+        return _find_stage, (self._key, pickle.dumps(self._arguments, protocol=5))
 
 
 def prepare_stages(floors: Floors, robots: int | None, duration_s: float | None) -> list[Stage]:
@@ -102,6 +100,10 @@ def _name_apart(floors: Sequence[Floor]) -> list[Floor]:
     return [replace(floor, name=floor.named) if floor.name in shared else floor for floor in floors]
 
 
-def _find_stage(floor: Floor, size: TeamSize, duration_s: float, key: UUID) -> Stage:
+def _find_stage(key: UUID, pickled_arguments: bytes) -> Stage:
     """The stage of a pickle. It is prepared only if this process does not have it yet."""
-    return _prepared.get(key) or Stage(floor, size, duration_s, key)
+    if stage := _prepared.get(key):
+        return stage
+
+    floor, size, duration_s = pickle.loads(pickled_arguments)
+    return Stage(floor, size, duration_s, key)

@@ -79,6 +79,16 @@ def test_a_copy_prepares_no_floor_and_leaves_its_original_alone(tour, copier, mo
     np.testing.assert_equal(ahead, [env.step([(-1.0, 0.0)])[4] for _ in range(5)])
 
 
+@pytest.mark.parametrize("protocol", [2, 4])
+def test_a_map_stays_read_only_in_a_pickle_so_that_no_kernel_is_compiled_again(tour, protocol, monkeypatch):
+    pickled = pickle.dumps(stages.prepare_stages(tour, None, None), protocol)
+    monkeypatch.setattr(stages, "_prepared", {})
+    monkeypatch.setattr(stages, "Stage", lambda floor, *_: floor.ground.environment)
+
+    (environment,) = pickle.loads(pickled)
+    assert not environment.outer.flags.writeable and not environment.triangles[0].flags.writeable
+
+
 @pytest.mark.long
 def test_a_process_in_another_folder_gets_the_floor_and_the_track_of_the_original(tmp_path, monkeypatch):
     for name, end_y_m in (("here", 9.0), ("there", 5.0)):
