@@ -125,6 +125,10 @@ export class OperatorConsole {
   begin() {
     this.feed.connect();
     setInterval(() => this.write(), WORDS_MS);
+    // "toggle" comes some time after the menu has closed, and would remove a cursor that was set meanwhile.
+    part("menu").addEventListener("beforetoggle", (event) => {
+      if (/** @type {ToggleEvent} */ (event).newState === "closed") this.setTarget(null);
+    });
     part("menu").addEventListener("toggle", (event) => {
       if (/** @type {ToggleEvent} */ (event).newState === "closed") this.unmark();
     });
@@ -529,10 +533,10 @@ export class OperatorConsole {
     this.chart.touch();
   }
 
-  /** Remove a menu's marks from the map. A marked area stays while the operator is asked about it. */
+  /** Remove a menu's area from the map. The area stays while the operator is asked about it. */
   unmark() {
     if (!this.chart.marking && !part("confirmation").matches("[open]")) this.chart.box = null;
-    this.setTarget(null);
+    this.chart.touch();
   }
 
   /** @param {Choice} choice */

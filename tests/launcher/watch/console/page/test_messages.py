@@ -127,6 +127,26 @@ def test_whatever_is_open_no_sentence_gives_an_order_and_alt_h_holds_all(page: P
         assert orders() == [("go", "robot1")], "the keyboard still gives the order, with Alt"
 
 
+CHOOSE_AND_PRESS_T = """(choice) => new Promise((resolve) => {
+    choice.closest("[popover]").addEventListener("toggle", ({ newState }) => newState === "closed" && resolve());
+    choice.click();
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "t", bubbles: true }));
+})"""
+"""Presses the key before the browser has told the page that the menu has closed, and waits until it has."""
+
+
+def test_a_cursor_that_is_set_at_once_after_a_choice_stays(page: Page, tmp_path: Path) -> None:
+    with serving(Broken(), tmp_path / "address") as door:
+        open_page(page, door.address)
+        tell(page, *Broken().greeting(), NO_CHAIN)
+        page.locator("#peers b", has_text="robot1").click()
+        page.get_by_role("menuitem", name="Send robot1 to a position").evaluate(CHOOSE_AND_PRESS_T)
+
+        page.keyboard.press("Enter")
+        page.keyboard.press("Alt+r")
+        assert written(page) == ["go"]
+
+
 @pytest.mark.parametrize("is_phone", [True, False])
 def test_a_text_outlasts_a_reload_and_is_not_promised_after_the_end(page: Page, tmp_path: Path, is_phone: bool) -> None:
     greeting = [OwnerFrame(mission="first"), NO_CHAIN] if is_phone else [*Broken().greeting(), NO_CHAIN]
