@@ -12,15 +12,15 @@ from tests.places import ROOT
 @cache
 def imports(file: str) -> list[tuple[int, str, bool]]:
     """Line and full name of every import, however deep it stands, and whether it is for the type checker alone."""
-    tree = ast.parse((ROOT / file).read_text(encoding="utf-8"))
+    nodes = list(ast.walk(ast.parse((ROOT / file).read_text(encoding="utf-8"))))
     for_types = {
         inner
-        for node in ast.walk(tree)
+        for node in nodes
         if isinstance(node, ast.If) and ast.unparse(node.test) == "TYPE_CHECKING"
         for inner in ast.walk(node)
     }
     found = []
-    for node in ast.walk(tree):
+    for node in nodes:
         if isinstance(node, ast.Import):
             found += [(node.lineno, alias.name, node in for_types) for alias in node.names]
         elif isinstance(node, ast.ImportFrom):

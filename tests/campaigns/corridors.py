@@ -38,6 +38,7 @@ from launcher.review.trace.hold_ups import longest_hold_up_s
 from launcher.review.trace.mission_trace import MissionTrace
 from launcher.simulate.virtual_team import simulate
 from protocol.messages import Point
+from tests.endings import until_arrival
 from tests.figures.table import Table, conclude, judged, seeded
 
 WALKS_M_S: Final = 1.3
@@ -154,11 +155,12 @@ starts = {json.dumps(scene.starts)}
     return file
 
 
-def play(scene: Scene) -> Outcome:
+def play(scene: Scene, *, ends_at_arrival: bool = False) -> Outcome:
     with tempfile.TemporaryDirectory() as folder:
         ready = prepare(write_scenario(scene, Path(folder)), lambda _: None)
     assert ready.mission.robot_radius_m == PROFILES[scene.profile].radius_m, ready.warnings
-    trace = simulate(ready.mission, ready.environment, casting=ready.casting)
+    conduct = until_arrival(scene.goals[-1]) if ends_at_arrival else None
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, conduct=conduct)
 
     person = next(one for one in trace.trails if one.peer == "agent").positions
     arrives = bool(np.hypot(*(person - scene.goals[-1]).T).min() < 0.2)

@@ -17,7 +17,7 @@ import argparse
 import json
 import math
 import tempfile
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import pairwise
 from pathlib import Path
 from typing import Final
@@ -29,7 +29,7 @@ from launcher.describe.scenario_file.fault_timetable import Timetable
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.report import Metrics, measure
 from launcher.review.trace.mission_trace import MissionTrace
-from launcher.simulate.virtual_team import simulate
+from launcher.simulate.virtual_team import SimulatedTeam, simulate
 from protocol.messages import Point
 
 SMALL: Final = 'speed_m_s = 1.5\nradius_m = 0.17\nbody = "differential"\npose_noise_m = 0.02\nscanner = true\n'
@@ -130,11 +130,10 @@ announces = false
     return file
 
 
-def play(file: Path) -> tuple[MissionTrace, Metrics]:
+def play(file: Path, conduct: Callable[[SimulatedTeam, float], float] | None = None) -> tuple[MissionTrace, Metrics]:
     ready = prepare(file, lambda _: None)
-    trace = simulate(
-        ready.mission, ready.environment, casting=ready.casting, faults=Timetable(faults=ready.scenario.faults)
-    )
+    faults = Timetable(faults=ready.scenario.faults)
+    trace = simulate(ready.mission, ready.environment, casting=ready.casting, faults=faults, conduct=conduct)
     return trace, measure(trace, ready.environment)
 
 

@@ -12,8 +12,13 @@ from tests.campaigns.sight import (
     write_lost,
     write_stranded,
 )
+from tests.endings import until
 
 pytestmark = pytest.mark.long
+
+
+def is_beyond_corners(x, y):
+    return (x < 12.0) & (y > 8.0)
 
 
 @pytest.mark.parametrize("pause_s", [1.0, 1.1, 1.2])
@@ -37,9 +42,10 @@ def test_robots_that_search_the_rooms_of_a_ring_find_the_person_and_stay_togethe
 
 
 def test_jackals_move_up_round_two_corners_while_the_person_waits(tmp_path):
-    trace, figures = play(write_stranded(0, tmp_path, 80.0))
+    has_come_round = until(lambda team: is_beyond_corners(*team.peers["agent"].place))
+    trace, figures = play(write_stranded(0, tmp_path, 80.0), has_come_round)
     x, y = next(trail for trail in trace.trails if trail.role == "tracked_agent").positions.T
-    assert ((x < 12.0) & (y > 8.0)).any(), "the person is not stranded"
+    assert is_beyond_corners(x, y).any(), "the person is not stranded"
     assert not figures.failures
 
 
@@ -49,4 +55,4 @@ def test_jackals_move_up_round_two_corners_within_a_minute_and_without_a_long_wa
     for seed in range(5):
         trace, _ = play(write_stranded(seed, tmp_path, 60.0))
         x, y = next(trail for trail in trace.trails if trail.role == "tracked_agent").positions[-1]
-        assert x < 12.0 and y > 8.0 and measure_longest_wait_s(trace, 60.0) < 15.0
+        assert is_beyond_corners(x, y) and measure_longest_wait_s(trace, 60.0) < 15.0

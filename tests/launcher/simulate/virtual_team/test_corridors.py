@@ -52,6 +52,10 @@ def find_passes(trace, person="agent"):
     return {name for name, x in robots.items() if ((np.diff(np.sign(own_x - x)) < 0) & (x[1:] > 6.5)).any()}
 
 
+def play_until_arrival(scene):
+    return play(scene, ends_at_arrival=True)
+
+
 def run(file):
     ready = prepare(file, lambda _: None)
     trace = simulate(ready.mission, ready.environment, casting=ready.casting)
@@ -85,7 +89,9 @@ def test_a_person_gets_out_of_a_dead_end_past_two_robots_that_then_follow_again(
 def test_a_person_steps_into_the_lane_from_a_side_door():
     """One robot's post is right before the door, and the other's is on the person's way out."""
     scene = stage("side", 1.2)._replace(starts=[(15.45, 4.0), (12.5, 4.0)], goals=[EXIT], duration_s=24.0)
-    outcome = play(scene._replace(start=(15.45, 0.0), tables='[planning]\npolicy = "still"\nwithout = "all"'))
+    outcome = play_until_arrival(
+        scene._replace(start=(15.45, 0.0), tables='[planning]\npolicy = "still"\nwithout = "all"')
+    )
     assert outcome.arrives and outcome.held_s <= LONGEST_S and not outcome.failures  # they step back for robot2 to turn
     assert "robot2" in find_passes(outcome.trace)
 
@@ -93,14 +99,14 @@ def test_a_person_steps_into_the_lane_from_a_side_door():
 def test_two_jackals_that_stand_abreast_open_a_gap():
     """Neither of them alone bars the corridor of 2.2 m."""
     scene = Scene("", draw_floor(DEAD_END, 2.2), [EXIT], 16.0, starts=[(10.0, 3.45), (10.0, 4.55)], start=(14.5, 4.0))
-    outcome = play(scene._replace(tables='[planning]\npolicy = "still"\nwithout = "all"'))
+    outcome = play_until_arrival(scene._replace(tables='[planning]\npolicy = "still"\nwithout = "all"'))
     assert outcome.arrives and outcome.held_s <= BRIEF_S and not outcome.failures
 
 
 def test_a_jackal_on_its_lane_lets_a_teammate_out_of_a_stretch_without_one():
     floor = draw_floor(DEAD_END, 1.1, shapely.box(4, 3.4, 11, 4.62))
     scene = Scene("", floor, [EXIT], 30.0, starts=[(11.6, 4.0), (10.3, 4.0)], start=(14.5, 4.0))
-    outcome = play(scene._replace(tables='[planning]\npolicy = "still"\nwithout = "all"'))
+    outcome = play_until_arrival(scene._replace(tables='[planning]\npolicy = "still"\nwithout = "all"'))
     assert outcome.arrives and outcome.held_s <= LONGEST_S and not outcome.failures
 
 
@@ -113,7 +119,7 @@ def test_a_robot_ahead_of_the_person_drives_on_to_a_room_if_there_is_no_lane():
 
 def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_cannot_turn():
     scene = Scene("", draw_floor(DEAD_END, 1.1), [EXIT], 28.0, starts=[(11.0, 4.0), (2.2, 5.0)], start=(12.0, 4.0))
-    outcome = play(scene._replace(agent="heeds = true\nmanners = { steps_aside = false }"))
+    outcome = play_until_arrival(scene._replace(agent="heeds = true\nmanners = { steps_aside = false }"))
     assert STEP_BACK in [one.text for _, one in outcome.trace.persons["agent"].advised]
     assert outcome.arrives and 0.0 < outcome.held_s <= LONGEST_S and not outcome.failures
 
@@ -121,7 +127,9 @@ def test_the_phone_asks_the_person_to_step_back_for_a_jackal_that_cannot_turn():
 def test_a_jackal_that_is_caught_at_a_corner_backs_off_for_a_run_up_to_its_lane():
     """The person comes round the corner, steps back and rests. The robot keeps out of the way until they return."""
     floor = draw_floor([(5, 4), (12, 4), (12, 9)], 1.22)
-    outcome = play(Scene("", floor, [EXIT], 30.0, starts=[(10.6, 4.0), (2.2, 5.0)], start=(12.0, 5.5), pause_s=8.0))
+    outcome = play_until_arrival(
+        Scene("", floor, [EXIT], 30.0, starts=[(10.6, 4.0), (2.2, 5.0)], start=(12.0, 5.5), pause_s=8.0)
+    )
     assert outcome.arrives and not outcome.failures
     assert len(find_hold_ups(outcome.trace)) == 1
 
@@ -141,7 +149,7 @@ def test_lanes_on_a_grid_with_rough_walls_and_a_cabinet(tmp_path):
 
 def test_a_driven_robot_gets_out_past_the_jackals():
     scene = Scene("", draw_floor(DEAD_END, 1.4), [(14.4, 4.0), EXIT], 30.0, pause_s=4.0)
-    outcome = play(scene._replace(agent='kind = "robot"\nradius_m = 0.28'))
+    outcome = play_until_arrival(scene._replace(agent='kind = "robot"\nradius_m = 0.28'))
     assert find_passes(outcome.trace) and outcome.arrives and outcome.held_s <= BRIEF_S and not outcome.failures
 
 
@@ -194,5 +202,5 @@ planning = {{ policy = "{__name__}:FarGoal", without = "all" }}
 
 @pytest.mark.parametrize("seed", [1, 2, *further(*range(3, 9))])
 def test_nobody_stays_penned_in_a_drawn_corridor(seed):
-    outcome = play(draw_scene(seed))
+    outcome = play_until_arrival(draw_scene(seed))
     assert outcome.arrives and outcome.held_s <= LONGEST_S and not outcome.failures
