@@ -16,15 +16,24 @@ SHARES = {
 }
 
 
-def measure(_size: Size, folder: Path) -> Table:
+TITLES = ("run", "packets a second", *SHARES.values(), "emulator's lag, ms")
+
+RUNS = 3
+"""Each run gets a row, because the runs of one commit differ more than two commits do."""
+
+
+def measure(size: Size, folder: Path) -> Table:
     if why := lacking(needs_ns3=True):
         raise MissingInput(why)
     trial = TRIALS["voice"]
     ((name, phase),) = trial.phases.items()
-    found = run_trial("voice", folder)[name]
-    row = str(trial.robots), f"{found['packets_per_s']:.0f}", *(percent(found[share]) for share in SHARES)
-    note = (
-        f"This is one run of {phase.seconds:g} s. "
-        f"In the median second, the emulator lagged by up to {1e3 * found['ns3_lag_s']:.0f} ms."
-    )
-    return Table(("robots", "packets a second", *SHARES.values()), [row], [note])
+
+    rows = []
+    for run in map(str, range(1, size.count(RUNS) + 1)):
+        (folder / run).mkdir()
+        figures = run_trial("voice", folder / run)[name]
+        shares = (percent(figures[share]) for share in SHARES)
+        rows.append((run, f"{figures['packets_per_s']:.0f}", *shares, f"{1e3 * figures['ns3_lag_s']:.0f}"))
+
+    note = f"Each run has {trial.robots} robots, and lasts {phase.seconds:g} s."
+    return Table(TITLES, rows, [note, "The lag is the greatest one within the median second."])
