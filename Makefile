@@ -60,7 +60,7 @@ bench: $(DEVELOPED)
 	-@$(INSTALL_REFERENCES)
 	$(BIN)/python -m $(if $(ONLY),tests.figures --print $(FIGURES),tests.benchmarks)
 
-# Contact on fixed tours, beside the kept results of the commit AGAINST: about 45 minutes on two cores.
+# Contact on fixed tours, beside the kept results of the commit AGAINST: about 30 minutes on two cores.
 yardstick: $(DEVELOPED)
 	OMP_NUM_THREADS=1 $(BIN)/python -m tests.yardstick $(ROWS) $(if $(AGAINST),--against $(AGAINST)) \
 		$(if $(SEEDS),--seeds $(SEEDS)) $(if $(PICTURES),--pictures $(PICTURES)) \
