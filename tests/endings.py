@@ -3,8 +3,10 @@
 import math
 
 LOOKS_S = 0.5
+"""Time between two looks for the event."""
 
 ARRIVED_M = 0.1
+"""A person who is nearer to their goal has arrived."""
 
 
 def until(has_happened):
@@ -21,5 +23,5 @@ def until(has_happened):
 
 
 def until_arrival(goal):
-    """The same for the person's arrival at a goal at which they stay."""
+    """A ``conduct`` that ends the mission when the person has arrived at their last goal."""
     return until(lambda team: math.dist(team.peers["agent"].place, goal) < ARRIVED_M)

@@ -36,4 +36,4 @@ def measure(size: Size, folder: Path) -> Table:
         rows.append((run, f"{figures['packets_per_s']:.0f}", *shares, f"{1e3 * figures['ns3_lag_s']:.0f}"))
 
     note = f"Each run has {trial.robots} robots, and lasts {phase.seconds:g} s."
-    return Table(TITLES, rows, [note, "The lag is the greatest one within the median second."])
+    return Table(TITLES, rows, [note, "The lag is the median of each second's greatest lag."])

@@ -80,7 +80,8 @@ def test_a_copy_prepares_no_floor_and_leaves_its_original_alone(tour, copier, mo
 
 
 @pytest.mark.parametrize("protocol", [2, 4])
-def test_a_map_stays_read_only_in_a_pickle_so_that_no_kernel_is_compiled_again(tour, protocol, monkeypatch):
+def test_a_map_stays_read_only_in_a_pickle(tour, protocol, monkeypatch):
+    """Kernels would be compiled again for writable arrays."""
     pickled = pickle.dumps(stages.prepare_stages(tour, None, None), protocol)
     monkeypatch.setattr(stages, "_prepared", {})
     monkeypatch.setattr(stages, "Stage", lambda floor, *_: floor.ground.environment)

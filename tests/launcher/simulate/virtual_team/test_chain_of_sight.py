@@ -42,8 +42,11 @@ def test_robots_that_search_the_rooms_of_a_ring_find_the_person_and_stay_togethe
 
 
 def test_jackals_move_up_round_two_corners_while_the_person_waits(tmp_path):
-    has_come_round = until(lambda team: is_beyond_corners(*team.peers["agent"].place))
-    trace, figures = play(write_stranded(0, tmp_path, 80.0), has_come_round)
+    def have_come_round(team):
+        beyond = {name for name, peer in team.peers.items() if is_beyond_corners(*peer.place)}
+        return beyond > {"agent"}  # the person, and a robot too
+
+    trace, figures = play(write_stranded(0, tmp_path, 80.0), until(have_come_round))
     x, y = next(trail for trail in trace.trails if trail.role == "tracked_agent").positions.T
     assert is_beyond_corners(x, y).any(), "the person is not stranded"
     assert not figures.failures
