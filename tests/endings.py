@@ -6,7 +6,7 @@ LOOKS_S = 0.5
 """Time between two looks for the event."""
 
 ARRIVED_M = 0.1
-"""A person who is nearer to their goal has arrived."""
+"""A person within this distance of their goal has arrived."""
 
 
 def until(has_happened):
