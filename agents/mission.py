@@ -37,6 +37,7 @@ from agents.core.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from planning.footprint import Footprint
 from planning.radio.radio_model import RadioModel
 from planning.world.door_radii import DoorRadii
+from planning.world.zone import Zone
 from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
 from protocol.messages import Name, Point, RoleName, TreeMethod
@@ -432,7 +433,9 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     agent_is_robot: bool = False
     agent_pose_error_m: float = 0.0
     agent_tells_route: bool = True
-    """The last three fields describe the one agent of a mission without a crew, as in :class:`PersonTraits`."""
+    """These three fields describe the one agent of a mission without a crew, as in :class:`PersonTraits`."""
+    zones: tuple[Zone, ...] = ()
+    """The areas that robots keep out of, or in which they drive slowly."""
 
     def entry(self, name: str) -> RosterEntry:
         """Roster entry of a peer. Raises KeyError if there is none."""
@@ -450,6 +453,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
             "scanners": self.scanner,
             "batteries": self.battery_s is not None,
             "planners that are switched off": self.without,
+            "zones": self.zones,
             # A driver may have a scanner or a battery that the scenario does not mention.
             "drivers of robots": any(robot.name in self.drivers for robot in self.robots),
         }
@@ -695,6 +699,7 @@ def brief(mission: Mission) -> Briefing:
         channels=mission.channels,
         seed=mission.seed,
         estimator=mission.estimator,
+        zones=mission.zones,
     )
 
 

@@ -19,6 +19,7 @@ from agents.core.scanner_limits import ScannerLimits
 from agents.core.wheel_limits import BUILT_IN_LIMITS, WheelLimits
 from planning.footprint import Box, Footprint
 from planning.world.door_radii import DoorRadii
+from planning.world.zone import Zone
 from protocol.carrying.channels import ChannelKind
 from protocol.election.roster import Roster
 from protocol.messages import Point, TreeMethod
@@ -231,6 +232,11 @@ class Team:
         return min((one.speed_m_s for one in self.robots.values()), default=self.envelope.speed_m_s)
 
     @cached_property
+    def unsure_m(self) -> float:
+        """The greatest part of a robot's pose error that its margin lacks, because scans correct it towards walls."""
+        return max(robot.pose_error_m - robot.wall_error_m for robot in self.robots.values() or [self.envelope])
+
+    @cached_property
     def door_radii(self) -> DoorRadii:
         """The least distances between walls and the robots' paths."""
         robots = self.robots.values() or [self.envelope]
@@ -362,6 +368,8 @@ class Briefing:
     seed: int
     estimator: EstimatorChoice | None = None
     """The estimator that locates the persons; None: the built-in track."""
+    zones: tuple[Zone, ...] = ()
+    """The areas that robots keep out of, or in which they drive slowly."""
 
     @cached_property
     def drives_in_parts(self) -> bool:

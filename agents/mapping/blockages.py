@@ -30,7 +30,7 @@ DOOR_M: Final = 2.2
 
 def blocked_area(robot: RobotTraits, world: World, position: Point, velocity: Point, now_s: float) -> MapArea | None:
     """Return the guessed obstacle that has stopped a robot with this velocity; None if the map explains the stop."""
-    floor = (world.drivable or world.free).polygon
+    floor = (world.passable or world.free).polygon
     speed_m_s = math.hypot(*velocity)
     if speed_m_s == 0.0 or not floor.contains(shapely.Point(position).buffer(robot.radius_m + robot.pose_error_m)):
         return None

@@ -146,20 +146,20 @@ class MapTables:
         """The shapes of the floor, with all its parts."""
         return corrected_floor(self._plan.free, self.corrections.areas)
 
-    @cached_property
+    @property
     def world(self) -> World:
         """The part of the floor that holds the base station."""
-        if self.corrections is PLAN:
-            return self._plan
-        possible = self._atlas.possible(self.doubted)
-        # Use at least (0, 1), so that the plan with a voter's own areas differs from the bare plan.
-        revision = max(self.corrections.revision, (0, 1))
-        return corrected_world(self.floor, self._plan.anchor, revision, possible)
+        return self.roadmap.world
 
     @cached_property
     def roadmap(self) -> Roadmap:
         """The tables for planning."""
-        return self._atlas.roadmap if self.corrections is PLAN else self._atlas.roadmap.on(self.world)
+        if self.corrections is PLAN:
+            return self._atlas.roadmap
+        possible = self._atlas.possible(self.doubted)
+        # Use at least (0, 1), so that the plan with a voter's own areas differs from the bare plan.
+        revision = max(self.corrections.revision, (0, 1))
+        return self._atlas.roadmap.on(corrected_world(self.floor, self._plan.anchor, revision, possible))
 
     @cached_property
     def planner(self) -> TeamPlanner:

@@ -41,6 +41,7 @@ from planning.steering.narrows import Narrows
 from planning.trees.deployment import NO_CHAIN
 from planning.world.door_mouths import DoorMouths
 from planning.world.world import World
+from planning.world.zones import Zones
 from protocol.messages import Point
 
 PLACEMENTS_PER_LINK: Final = 4.0
@@ -82,7 +83,8 @@ class Roadmap:
         self._plan_chains = plan_chains
         self.briefing = briefing
         self.team = briefing.team
-        self.world = world
+        self.world = world.with_zones(Zones(briefing.zones, briefing.team.unsure_m, world.free.building))
+        """The floor, with the mission's zones."""
         self._deployments = deployments
         self._planned: Roadmap | None = None
         self._robots = briefing.team.envelope

@@ -106,7 +106,7 @@ class GridFile:
         usual = {"origin": [0, 0, 0], "negate": 0, "free_thresh": FREE_BELOW, "occupied_thresh": OCCUPIED_ABOVE}
         return cls(image, {"image": image.name, "resolution": resolution_m, **usual})
 
-    def to_map(self, lattice: NDArray[np.int64]) -> Floats:
+    def to_map(self, lattice: NDArray[np.int64] | Floats) -> Floats:
         """Map coordinates (n, 2), metres, of lattice points (n, 2)."""
         points: Floats = self._corner + (lattice * self.resolution_m) @ self._turn.T
         return points

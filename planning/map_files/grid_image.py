@@ -109,6 +109,23 @@ def read_cells(grid: GridFile) -> GridCells:
     return GridCells(free[::-1], unexplored[::-1])
 
 
+def read_occupied(grid: GridFile) -> Bools:
+    """Read which cells (h, w) of a grid map_server calls fully occupied; the lowest row first.
+
+    Raises:
+        BadGrid: the image is absent or cannot be read.
+    """
+    shades = _read_shades(grid)
+    rule = grid.rule
+    shade_of_level = np.arange(shades.most + 1) / shades.most
+    if rule.mode == "raw":
+        return _look_up(np.rint(shade_of_level * 255) == 100, shades.levels)[::-1]
+
+    occupancy = shade_of_level if rule.negate else 1 - shade_of_level
+    occupied = _look_up(occupancy >= rule.occupied_above, shades.levels)
+    return (occupied if shades.clear is None else occupied & ~shades.clear)[::-1]
+
+
 def _judge_levels(rule: ShadeRule, shade: Floats) -> tuple[Bools, Bools]:
     """Which levels are free, and which unexplored, by the thresholds alone."""
     if rule.mode == "raw":

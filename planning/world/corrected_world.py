@@ -27,11 +27,11 @@ def corrected_world(
         InvalidEnvironment: no floor is left at the anchor.
     """
     free = floor_like(floor.plan, floor.floor, anchor, possible)
-    drivable = None if floor.drivable is floor.floor else floor_like(floor.plan, floor.drivable, anchor)
+    passable = None if floor.drivable is floor.floor else floor_like(floor.plan, floor.drivable, anchor)
     is_own = shapely.dwithin(free.polygon, shapely.points(floor.frontier.mean(axis=1)), SEAM_M)
     frontier = floor.frontier[is_own]
     guessed = _guess(free, frontier, anchor) if len(frontier) else None
-    return World(free, anchor, revision, drivable, frontier, guessed, floor.added, floor)
+    return World(free, anchor, revision, passable, frontier, guessed, floor.added, floor)
 
 
 def _guess(free: Environment, frontier: Floats, anchor: tuple[float, float]) -> Environment:

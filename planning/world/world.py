@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING
 
@@ -16,11 +16,12 @@ from planning.environment import Environment
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import certain_sight
 from planning.environment.inflation import NothingLeft
+from planning.world.corrected_floor import CorrectedFloor, floor_like
 from planning.world.door_radii import DoorRadii
+from planning.world.zones import NO_ZONES, Zones
 
 if TYPE_CHECKING:
     from planning.placements.compiled_map import CompiledMap
-    from planning.world.corrected_floor import CorrectedFloor
 
 _certain_sight = lru_cache(maxsize=2)(certain_sight)
 """A command makes several worlds of one floor. They share the map for sight, and all that is derived from it."""
@@ -32,37 +33,62 @@ class World:
 
     Attributes:
         free: the floor that is known to be free for sight. Links are promised only here. If the plan has see-through
-            areas, this is the plan's map for lines of sight, and the plan itself becomes ``drivable``.
+            areas, this is the plan's map for lines of sight, and the plan itself becomes ``passable``.
         anchor: metres, map frame. Where grown walls cut the floor into parts, the part with this position counts.
         revision: epoch and number; a later belief has a greater one. (0, 0) is the plan.
-        drivable: the part of ``free`` where robots may drive; None if that is all of it. It excludes obstacles that
+        passable: the part of ``free`` where wheels can go; None if that is all of it. It excludes obstacles that
             stop only wheels, and the cabins of lifts. It also excludes walls of the plan that scanners see through,
             unless an operator has opened them.
         frontier: (f, 2, 2) float: the borders of a revised floor beyond which nothing is known.
         guessed: ``free`` and some metres behind its frontier; None if it has none.
         found: the pieces of floor that scanners have added to the plan.
         corrected: the shapes that a revised floor is made of; None for the plan.
+        zones: the mission's zones. They are the same in every revision.
     """
 
     free: Environment
     anchor: tuple[float, float]
     revision: tuple[int, int] = (0, 0)
-    drivable: Environment | None = None
+    passable: Environment | None = None
     frontier: Floats = field(default_factory=lambda: np.empty((0, 2, 2)))
     guessed: Environment | None = None
     found: tuple[BaseGeometry, ...] = ()
     corrected: CorrectedFloor | None = None
+    zones: Zones = NO_ZONES
     _sights: dict[tuple[float, bool], Environment] = field(default_factory=dict, init=False, repr=False)
     _spaces: list[CompiledMap] = field(default_factory=list, init=False, repr=False)
 
     def __post_init__(self) -> None:
         if self.free.see_through:
             object.__setattr__(self, "free", self.free.in_sight)
-        if self.drivable is None:
-            object.__setattr__(self, "drivable", self.free.walkable)
-        floor = self.drivable or self.free
+        if self.passable is None:
+            object.__setattr__(self, "passable", self.free.walkable)
+        floor = self.passable or self.free
         if isinstance(floor, BuildingFloor) and floor.building.lifts:
-            object.__setattr__(self, "drivable", floor.without_lifts())
+            object.__setattr__(self, "passable", floor.without_lifts())
+
+    def with_zones(self, zones: Zones) -> World:
+        """The same floor with a mission's zones."""
+        return self if zones.polygons == self.zones.polygons else replace(self, zones=zones)
+
+    @cached_property
+    def barriers(self) -> BaseGeometry:
+        """The lines on which a robot could cross into a keep-out zone; metres, map frame. They may be empty."""
+        return self.zones.find_barriers(self.passable or self.free)
+
+    @cached_property
+    def drivable(self) -> Environment | None:
+        """The part of ``free`` where robots may drive: ``passable`` without keep-out zones. None if that is all of it.
+
+        Raises:
+            InvalidEnvironment: a zone leaves no floor at the anchor.
+        """
+        if self.zones.keep_out.is_empty:
+            return self.passable
+
+        floor = self.passable or self.free
+        beside = shapely.buffer(self.barriers, self.zones.unsure_m, cap_style="square", join_style="mitre")
+        return floor_like(floor, shapely.difference(floor.polygon, self.zones.keep_out.union(beside)), self.anchor)
 
     @property
     def is_revised(self) -> bool:
@@ -82,7 +108,7 @@ class World:
     def sight(self, margin_m: float, *, drivable: bool = False) -> Environment:
         """The map in which a line of sight still holds if each of its ends is off by up to ``margin_m``.
 
-        With ``drivable``, the map also lacks the obstacles that block only wheels.
+        With ``drivable``, the map also lacks the obstacles that block only wheels, and the keep-out zones.
 
         Raises:
             NothingLeft: the margin leaves no room at the anchor.
@@ -95,8 +121,8 @@ class World:
 
     @cached_property
     def on_wheels(self) -> Environment:
-        """The part of ``drivable`` for robots that do not climb stairs."""
-        floor = self.drivable or self.free
+        """The part of ``passable`` for robots that do not climb stairs."""
+        floor = self.passable or self.free
         return floor.without_flights() if isinstance(floor, BuildingFloor) else floor
 
     def lanes(self, radii: DoorRadii, clear_radius_m: float) -> BaseGeometry | None:
@@ -109,8 +135,12 @@ class World:
         lanes = door_lanes(floor, radii.lanes(clear_radius_m))
         if self.found and radii.scanned and (tried := door_lanes(floor, radii.scanned.lanes(clear_radius_m))):
             near = shapely.union_all(self.found).buffer(2.0 * clear_radius_m, quad_segs=2)
-            return shapely.union_all([lanes, tried.intersection(near)])
-        return lanes
+            lanes = shapely.union_all([lanes, tried.intersection(near)])
+        if lanes is None or self.zones.keep_out.is_empty:
+            return lanes
+
+        # A scanner cannot measure a passage beside a zone, so a robot needs its whole margin there.
+        return shapely.difference(lanes, shapely.buffer(self.barriers, clear_radius_m + self.zones.unsure_m))
 
     def space(self, radius_m: float, start: tuple[float, float]) -> CompiledMap:
         """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.

@@ -22,7 +22,7 @@ robot changes its motion."""
 
 def steered_floor(team: Team, radio: Radio, world: World, routes: GeodesicMap, *, climbs: bool = True) -> SteeredFloor:
     """The floor for one robot. ``routes`` has the shortest paths of its centre. This takes some milliseconds."""
-    walls = ((world.drivable or world.free) if climbs else world.on_wheels).walls.reshape(-1, 4)
+    walls = ((world.passable or world.free) if climbs else world.on_wheels).walls.reshape(-1, 4)
 
     spare_m = min(LINK_SPARE_M, 0.6 * team.envelope.clear_radius_m)
     links, mate_links = (radio.planned_links(world.sight(m)).strained for m in (spare_m, min(spare_m, radio.margin_m)))

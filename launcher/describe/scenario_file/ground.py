@@ -15,6 +15,7 @@ from msgspec import structs
 from launcher.describe.scenario_file.planning_table import Planning
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault, find_map, read_scenario
 from launcher.describe.scenario_file.storey_maps import join_storeys, read_storeys
+from launcher.describe.scenario_file.zone_shapes import lay_zones
 from launcher.wording import counted, text_of, text_of_bounds
 from planning.map_files.grid_file import BadGrid
 from planning.map_files.map_file import read_map
@@ -259,9 +260,8 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
     """
     scenario = read_scenario(file)
     if scenario.map is None:
-        return scenario, start_ground(file, scenario, scenario.robots.starts)
-
-    if scenario.storeys:
+        ground = start_ground(file, scenario, scenario.robots.starts)
+    elif scenario.storeys:
         ground = Ground(file, read_storeys(file, scenario))
     else:
         map_file = find_map(scenario.map, file.parent, f"{file}: map: ")
@@ -273,10 +273,11 @@ def read_with_map(file: Path) -> tuple[Scenario, Ground]:
 
 
 def fit_to_map(scenario: Scenario, ground: Ground) -> Scenario:
-    """Return the scenario with its routers on the stairs that they stand on.
+    """Return the scenario with its zones laid on the map, and its routers on the stairs that they stand on.
 
     Raises:
-        ScenarioFault: the scenario does not work in a building, or the map is too large for missions.
+        ScenarioFault: a zone does not fit, the scenario does not work in a building, or the map is too large.
+        ValueError: the mask of a zone cannot be read.
     """
     file = ground.file
     if (building := ground.environment.building) is not None:
@@ -292,7 +293,7 @@ def fit_to_map(scenario: Scenario, ground: Ground) -> Scenario:
 
     for layer in ground.environment.layers:
         check_corners(f"{file}: map: ", layer)
-    return scenario
+    return structs.replace(scenario, laid_zones=lay_zones(file, scenario.zones, ground.environment))
 
 
 def check_corners(place: str, environment: Environment) -> None:

@@ -412,6 +412,7 @@ def make_mission(
         epoch_unix_s=0.0,
         nodes=scenario.robots.nodes,
         carriers=carriers,
+        zones=scenario.laid_zones,
         drivers=drivers,
         **shared,
     )

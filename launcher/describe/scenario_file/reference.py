@@ -39,6 +39,7 @@ from launcher.describe.scenario_file.scenario import Base, Rates, Scenario
 from launcher.describe.scenario_file.sensor_lines import SensorLine
 from launcher.describe.scenario_file.storey_tables import StoreyTable
 from launcher.describe.scenario_file.world_table import ThingTable, TrueRadio, TrueWorld
+from launcher.describe.scenario_file.zone_tables import ZoneTable
 from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
 from protocol.docstrings import as_markdown, declared_fields, markdown_table
 
@@ -82,6 +83,7 @@ SECTIONS: Final[dict[str, type]] = {
     "`[storeys.NAME]`": StoreyTable,
     "`[[stairs]]`": DrawnStairs,
     "`[[lifts]]`": DrawnLift,
+    "`[[zones]]`": ZoneTable,
     "`[world]`": TrueWorld,
     "`[world.radio]`": TrueRadio,
     "`[[world.things]]`": ThingTable,
@@ -92,7 +94,7 @@ REPEATS: Final[dict[type, type]] = {OwnTable: Robots, TrueRadio: Radio}
 """A table → another table that has the same keys. For the first table, only keys with docstrings of their own are
 listed."""
 
-NO_KEYS: Final = {(Ros2Options, "name"), (Ros2PoseOptions, "name")}
+NO_KEYS: Final = {(Ros2Options, "name"), (Ros2PoseOptions, "name"), (Scenario, "laid_zones")}
 """Fields that Sightline fills in."""
 
 

@@ -55,6 +55,7 @@ from launcher.describe.scenario_file.router_tables import RouterTable, find_form
 from launcher.describe.scenario_file.storey_tables import StoreyTable, with_storeys
 from launcher.describe.scenario_file.toml_file import read_toml
 from launcher.describe.scenario_file.world_table import ThingTable, TrueWorld, find_true_radio_fault, find_world_fault
+from launcher.describe.scenario_file.zone_tables import ZoneTable, find_zones_fault
 from launcher.wording import counted, misfit
 from planning.footprint import Box, Footprint
 from planning.map_files.other_kinds import kind_by_name
@@ -62,6 +63,7 @@ from planning.map_files.storeys.drawn_building import BadBuilding, DrawnLift, Dr
 from planning.map_files.text_file import split_level
 from planning.map_files.zipped_file import find_units
 from planning.world.door_radii import DoorRadii
+from planning.world.zone import Zone
 from protocol.keys import AGENT, is_name
 from protocol.messages import Point
 
@@ -134,6 +136,7 @@ class Scenario(_Table, frozen=True, kw_only=True):
     (:mod:`planning.space`)."""
     stairs: tuple[DrawnStairs, ...] = ()
     lifts: tuple[DrawnLift, ...] = ()
+    zones: tuple[ZoneTable, ...] = ()
     world: TrueWorld = TrueWorld()
     rates: Rates = Rates()
     planning: Planning = Planning()
@@ -157,6 +160,8 @@ class Scenario(_Table, frozen=True, kw_only=True):
     """The persons of a crew by name: ``[agents.anna]``, ``[agents.ben]`` …; empty with ``[agent]``."""
     routers: dict[str, RouterTable] = {}
     """The routers that run Sightline, by name: ``[routers.hall]`` …"""
+    laid_zones: tuple[Zone, ...] = ()
+    """The polygons of ``zones``, once :func:`~launcher.describe.scenario_file.ground.fit_to_map` has laid them."""
 
     @property
     def placed_routers(self) -> dict[str, Point]:
@@ -295,6 +300,9 @@ message lists them all, and has room for 64 names."""
 BASE = "base"
 """Name of the base station."""
 
+_NO_KEYS = ("own", "laid_zones")
+"""The fields of a scenario that its file does not give under these names."""
+
 _EXAMPLES = {
     "anchor.latitude_deg": "latitude_deg = 39.9522",
     "anchor.longitude_deg": "longitude_deg = -75.1904",
@@ -389,8 +397,8 @@ def _convert(raw: dict[str, Any], path: Path) -> Scenario:
     try:
         raw = with_storeys(raw, lambda: _name_storeys(raw.get("map"), path))
         faults = timetable_of({"faults": raw.pop("faults", [])}).faults  # it explains its errors itself
-        if "own" in raw:
-            raise ScenarioFault(f"{path}: {_unknown_key('own', '')}")
+        if misused := [key for key in _NO_KEYS if key in raw]:
+            raise ScenarioFault(f"{path}: {_unknown_key(misused[0], '')}")
 
         own = {}
         robots = with_footprint(raw.get("robots", {}), "robots")
@@ -533,6 +541,7 @@ def find_contradiction(scenario: Scenario) -> str:
         return fault
     if (
         fault := find_world_fault(scenario.world)
+        or find_zones_fault(scenario.zones)
         or _find_simulator_fault(scenario)
         or find_north_fault(scenario.north_deg, scenario.anchor)
     ):
@@ -570,6 +579,7 @@ def _beyond_stages(scenario: Scenario) -> str:
         "robots.battery_s": robots.battery_s is not None,
         "a floor in [world] that differs from the map": world.map or world.things,
         "world.bystanders": world.bystanders,
+        "[[zones]]": scenario.zones,
     }
     return next((what for what, value in has.items() if value), "")
 
@@ -735,6 +745,8 @@ def _give_example(place: str) -> str:
         return f", like [[{place[:6].rstrip('[')}]] with {_EXAMPLES[place[:6].rstrip('[')]}"
     if place.startswith("world.things") and ".outline" not in place:
         return ", like [[world.things]] with box = [x0, y0, x1, y1]" if place.endswith(("things", "box", "]")) else ""
+    if place.startswith("zones") and ".outline" not in place:
+        return ", like [[zones]] with box = [x0, y0, x1, y1]" if place.endswith(("zones", "box", "]")) else ""
     if place.endswith(("position", "start", "]")):
         return ", a position is [x, y] in metres"
     return ", like [[x, y], [x, y]]" if place.endswith(("goals", "starts", "routers", "outline")) else ""
@@ -752,7 +764,7 @@ def _table_at(place: str) -> type[msgspec.Struct]:
     table: type[msgspec.Struct] = Scenario
     for key in filter(None, _as_for_one(place).split(".")):
         kinds = get_type_hints(table) | {"says": Remark, "anchor": GeographicAnchor, "things": ThingTable}
-        kinds |= {"storeys": StoreyTable, "stairs": DrawnStairs, "lifts": DrawnLift}
+        kinds |= {"storeys": StoreyTable, "stairs": DrawnStairs, "lifts": DrawnLift, "zones": ZoneTable}
         table = OwnTable if _ROBOT.match(key) else kinds[key.partition("[")[0]]
     return table
 
@@ -767,7 +779,7 @@ def _choices(place: str) -> list[str]:
 def _unknown_key(key: str, place: str) -> str:
     """Report an unknown key. Suggest a similar key or the right table if possible, or list the table's keys."""
     table = _table_at(place)
-    known = [name for name in table.__struct_fields__ if name != "own"]  # that field is filled from [robots]
+    known = [name for name in table.__struct_fields__ if name not in _NO_KEYS]
     title = f"in [{place}]" if place else "at the top of the file"
     if not place and _ROBOT.match(key):
         return f"unknown key '{key}' {title}; write [robots.{key}]"

@@ -9,15 +9,12 @@ from msgspec import Meta
 
 from agents.simulated.scenery import BYSTANDER_SPEED_M_S, Thing
 from launcher.describe.scenario_file.radio_table import LOSS_KEYS, Gigahertz, Loss, Power, Radio, Sensitivity, Shadowing
+from launcher.describe.scenario_file.shape_keys import find_shape_fault, list_corners
 from protocol.messages import Point
 
 MOST_THINGS: Final = 1000
-MOST_CORNERS: Final = 100
 MOST_CHANGES: Final = 200
 """Greatest number of times at which things appear or disappear. A new floor has to be built for each such time."""
-
-FARTHEST_M: Final = 1e7
-LEAST_AREA_M2: Final = 1e-4
 
 MissionSeconds = Annotated[float, Meta(ge=0, le=86400)]
 
@@ -52,12 +49,8 @@ class ThingTable(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_field
     @property
     def thing(self) -> Thing:
         """The thing that a checked table describes."""
-        outline = self.outline
-        if self.box:
-            x0, y0, x1, y1 = self.box
-            outline = ((x0, y0), (x1, y0), (x1, y1), (x0, y1))
         return Thing(
-            outline=outline,
+            outline=list_corners(self.outline, self.box),
             from_s=self.from_s,
             until_s=self.until_s,
             stops_sight=self.stops_sight,
@@ -147,21 +140,8 @@ def _find_thing_fault(table: ThingTable) -> str:
     """Say what is wrong with a thing, as the rest of a sentence that begins with its key; empty if nothing is."""
     if bool(table.outline) == bool(table.box):
         return " needs one shape; give either box = [x0, y0, x1, y1] or outline = [[x, y], [x, y], [x, y]]"
-    if table.box and len(table.box) != 4:
-        return ".box is not four numbers; give two opposite corners as [x0, y0, x1, y1]"
-    if table.outline and not 3 <= len(table.outline) <= MOST_CORNERS:
-        return f".outline needs 3 to {MOST_CORNERS} corners, and has {len(table.outline)}; add or remove some"
-    key = "box" if table.box else "outline"
-    outline = table.thing.outline
-    if any(abs(value) > FARTHEST_M for corner in outline for value in corner):
-        return f".{key} is far off any map; give metres in the frame of the map"
-    import shapely  # imported late, because it is slow and `--help` loads this module
-
-    shape = shapely.Polygon(outline)
-    if shape.convex_hull.area >= LEAST_AREA_M2 and not shape.is_valid:
-        return ".outline crosses or touches itself; list the corners in their order round the obstacle"
-    if shape.area < LEAST_AREA_M2:
-        return f".{key} covers less than 1 cm²; give the obstacle a width and a depth"
+    if fault := find_shape_fault(table.outline, table.box, "obstacle"):
+        return fault
     if table.until_s is not None and table.until_s <= table.from_s:
         return f".until_s is {table.until_s:g} and from_s is {table.from_s:g}; make until_s the greater one"
     return ""

@@ -34,12 +34,15 @@ def read_rows() -> dict[str, dict[str, list[str]]]:
 
 ROWS = read_rows()
 
+NO_TABLES = {(Radio, "learned"), (Scenario, "laid_zones")}
+"""Fields that hold structs which a scenario does not spell out: the content of another file, and polygons."""
+
 
 def tables_in(hint: Any) -> Iterator[type[msgspec.Struct]]:
     """The tables that a type holds, at any depth."""
     if isinstance(hint, type) and issubclass(hint, msgspec.Struct):
         yield hint
-        parts = [part for key, part in get_type_hints(hint).items() if (hint, key) != (Radio, "learned")]  # a file
+        parts = [part for key, part in get_type_hints(hint).items() if (hint, key) not in NO_TABLES]
     else:
         parts = list(get_args(hint))
     for part in parts:
