@@ -58,6 +58,7 @@ from launcher.review.judging.safety.bystander_contacts import (
 )
 from launcher.review.judging.safety.contacts import Overlap, find_agent_contacts, find_overlaps
 from launcher.review.judging.safety.hits import describe_hits
+from launcher.review.judging.safety.speeding import Speeding, describe_speeding, find_speeding
 from launcher.review.judging.safety.stair_conduct import judge_stairs
 from launcher.review.judging.safety.trampling import find_trampling
 from launcher.review.judging.safety.wall_contacts import (
@@ -66,6 +67,7 @@ from launcher.review.judging.safety.wall_contacts import (
     find_wall_contacts,
     reported_collisions,
 )
+from launcher.review.judging.safety.zone_entries import ZoneEntry, describe_zone_entry, find_zone_entries
 from launcher.review.judging.true_links import TrueLinks
 from launcher.review.trace.acting_leaders import ActingInterval
 from launcher.review.trace.charges import BatteryFigures, measure_batteries
@@ -202,6 +204,10 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     """Robots that obstacles stopped. None: the world has no things."""
     bystander_contacts: tuple[BystanderContact, ...] | None = None
     """Contacts of robots with bystanders. None: the world has no bystanders."""
+    zone_entries: tuple[ZoneEntry, ...] | None = None
+    """Robots that were in keep-out zones. None: the mission has no such zone."""
+    speeding: tuple[Speeding, ...] | None = None
+    """Robots that were too fast in speed zones. None: the mission has no such zone."""
     deadlocks: tuple[Deadlock, ...] | None = None
     """Cycles of robots that waited for each other. There should be none. None: the robots drove in stages."""
     falls: int | None = None
@@ -390,6 +396,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
     deadlocks = find_deadlocks(trace, environment.rooms)
     walls = find_wall_contacts(trace, environment)
     things = find_thing_contacts(trace)
+    zone_entries = find_zone_entries(trace)
+    speeding = find_speeding(trace)
 
     # A violation fails the mission only if its rule existed when the mission was recorded.
     failing_deadlocks = () if trace.without else deadlocks or ()  # a planner that is off might have resolved them
@@ -451,6 +459,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         wall_contacts=walls,
         thing_contacts=things,
         bystander_contacts=bystanders,
+        zone_entries=zone_entries,
+        speeding=speeding,
         deadlocks=deadlocks,
         falls=stairs.falls if stairs else None,
         shared_flights=stairs.shared_flights if stairs else None,
@@ -499,6 +509,8 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
             *bystander_failures(bystanders),
             *failed,
             *(stairs.failures if stairs else ()),
+            *(describe_zone_entry(entry) for entry in zone_entries or () if entry.fails),
+            *map(describe_speeding, speeding or ()),
             *trace.breaches,
             *(
                 failure

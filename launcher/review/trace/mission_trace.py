@@ -53,6 +53,7 @@ from planning.environment import Environment
 from planning.footprint import Footprint
 from planning.radio.radio_model import RadioModel
 from planning.space import ONE_FLOOR, Space
+from planning.world.zone import Zone
 from protocol.messages import (
     AlarmReport,
     ChainReport,
@@ -93,6 +94,8 @@ class Trail:
     """Whether the peer is a robot that takes stairs."""
     has_driver: bool = False
     """Whether the peer is a robot with a driver. It reports its own positions, and no simulated wall stops it."""
+    pose_error_m: float = field(default=0.0, kw_only=True)
+    """The stated error of ``positions``; 0 unless they come from a driver."""
     stopping_s: float | None = None
     """The time that a command lasts, plus the stated braking time. None unless the peer is a robot whose simulated
     scanner shows bystanders. The scanner of a driver shows no simulated body."""
@@ -294,6 +297,13 @@ class MissionTrace:
     """The leader's planners that were switched off."""
     unrecorded: tuple[UnrecordedSpan, ...] = ()
     """The times of which records are missing."""
+    zones: tuple[Zone, ...] = ()
+    """The areas that robots were to keep out of, or to drive slowly in."""
+
+    @property
+    def recorded_robots(self) -> list[Trail]:
+        """The trails of the team's robots that have any record."""
+        return [trail for trail in self.trails if trail.role == "robot" and len(trail.times_s)]
 
     @property
     def first_person(self) -> str:
@@ -362,6 +372,7 @@ class MissionTrace:
                 positions,
                 climbs=entry.role == "robot" and mission.build_of(entry.name).climb_m_s is not None,
                 has_driver=entry.name in mission.drivers,
+                pose_error_m=mission.build_of(entry.name).pose_error_m if entry.name in mission.drivers else 0.0,
                 scanner=mission.build_of(entry.name).scanner_limits or BUILT_IN_SCANNER,
                 has_scanner=entry.role == "robot" and mission.build_of(entry.name).scanner,
                 headings_rad=headings_rad,
@@ -431,6 +442,7 @@ class MissionTrace:
             estimator=TRACK if mission.estimator is None else mission.estimator.estimator,
             rules=mission.rules,
             without=mission.without,
+            zones=mission.zones,
             redundancy=mission.redundancy,
             true_floor=true_floor,
             scenery=scenery,

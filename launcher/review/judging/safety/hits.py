@@ -12,7 +12,7 @@ import shapely
 
 from launcher.review.judging.safety.wall_contacts import WallContact
 from launcher.review.trace.mission_trace import MissionTrace, Trail
-from launcher.review.trace.shown_positions import on_storey, tell_position
+from launcher.review.trace.shown_positions import tell_framed, tell_position
 from launcher.wording import counted
 from planning.world.router_spots import ROUTER_RADIUS_M
 
@@ -25,7 +25,7 @@ def describe_hits(
     for trail in trace.trails:
         shown = [
             f"{one.robot} hit {what} {counted(one.episodes, 'time')}, first at {one.first_s:.1f} s, "
-            f"at ({one.first_position[0]:.1f}, {one.first_position[1]:.1f}) m{on_storey(one.storey)}"
+            f"at {tell_framed(one.first_position, one.storey)}"
             for what, contacts in (("a wall", walls), ("an obstacle", things))
             for one in contacts or ()
             if one.robot == trail.peer and _was_moving(trail, one.first_s, trace.control_hz)

@@ -38,7 +38,7 @@ class StairConduct(NamedTuple):
 
 def judge_stairs(trace: MissionTrace, building: Building) -> StairConduct:
     """Judge the recorded positions of all robots."""
-    robots = [trail for trail in trace.trails if trail.role == "robot" and len(trail.times_s)]
+    robots = trace.recorded_robots
     cabins = shapely.union_all([cabin for lift in building.lifts for cabin in building.cabins(lift)])
     falls = [(one, _beginnings(_is_over_steps(one, building))) for one in robots if not one.climbs]
     rides = [(one, _beginnings(np.asarray(shapely.contains_xy(cabins, *one.positions.T)))) for one in robots]

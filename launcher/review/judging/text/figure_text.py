@@ -18,7 +18,9 @@ from launcher.review.judging.locating.report_track import describe_tracks
 from launcher.review.judging.report import Metrics, Shares
 from launcher.review.judging.safety.bystander_contacts import BystanderContact
 from launcher.review.judging.safety.contacts import Overlap
+from launcher.review.judging.safety.speeding import describe_speeding
 from launcher.review.judging.safety.wall_contacts import WallContact
+from launcher.review.judging.safety.zone_entries import describe_zone_entry
 from launcher.review.judging.text.report_storeys import tell_storeys
 from launcher.review.trace.acting_leaders import describe_acting
 from launcher.review.trace.charges import describe_battery
@@ -26,7 +28,7 @@ from launcher.review.trace.deadlocks import describe_deadlock
 from launcher.review.trace.intervals import TermInterval
 from launcher.review.trace.leader_terms import Takeover
 from launcher.review.trace.robot_waits import describe_shares, describe_wait
-from launcher.review.trace.shown_positions import on_storey
+from launcher.review.trace.shown_positions import tell_framed
 from launcher.review.trace.unrecorded_spans import describe_unrecorded
 from launcher.wording import counted
 
@@ -170,6 +172,7 @@ def tell_figures(metrics: Metrics, log: str = LIVE_LOGS) -> list[tuple[str, str]
         *_describe_wall_contacts(metrics.wall_contacts, "a wall"),
         *_describe_wall_contacts(metrics.thing_contacts, "an obstacle"),
         *_describe_bystander_contacts(metrics.bystander_contacts),
+        *_describe_zones(metrics),
         ("log", f"{counted(metrics.warnings, 'warning')}, {counted(metrics.errors, 'error')}; {log}"),
         *(("error", text) for text in metrics.first_errors),
         *(("warning", describe_kind(kind)) for kind in metrics.warning_kinds),
@@ -372,11 +375,22 @@ def _describe_wall_contacts(contacts: tuple[WallContact, ...] | None, what: str)
     if contacts:
         first = min(contacts, key=lambda contact: contact.first_s)
         times = counted(sum(contact.episodes for contact in contacts), "time")
-        x, y = first.first_position
         seconds = sum(contact.seconds for contact in contacts)
-        where = f"({x:.1f}, {y:.1f}) m{on_storey(first.storey)}"
+        where = tell_framed(first.first_position, first.storey)
         text = f"{times}, {seconds:.1f} s in total; first {first.robot} at {first.first_s:.1f} s, at {where}"
     return [(f"robots that hit {what}", text)]
+
+
+def _describe_zones(metrics: Metrics) -> list[tuple[str, str]]:
+    """Return rows on the robots' conduct in each kind of zone that the mission had."""
+    rows = []
+    if metrics.zone_entries is not None:
+        entries = [*map(describe_zone_entry, metrics.zone_entries)] or ["no entry was recorded"]
+        rows += [("robots in keep-out zones", text) for text in entries]
+    if metrics.speeding is not None:
+        excesses = [*map(describe_speeding, metrics.speeding)] or ["the records prove no speeding"]
+        rows += [("robots in speed zones", text) for text in excesses]
+    return rows
 
 
 def _describe_bystander_contacts(contacts: tuple[BystanderContact, ...] | None) -> list[tuple[str, str]]:

@@ -25,6 +25,7 @@ from launcher.review.judging.text.verdict_troubles import (
     tell_maydays,
     tell_notes,
     tell_unrecorded,
+    tell_zones,
 )
 
 MOST_LINES: Final = 20
@@ -51,7 +52,7 @@ def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES
     no_failures = [] if has_failed else failures
     breaks = [*tell_breaks(missions, is_whole=is_whole)]
 
-    troubles = [*tell_injected_faults(missions, is_whole=is_whole), *tell_errors(missions)]
+    troubles = [*tell_zones(missions), *tell_injected_faults(missions, is_whole=is_whole), *tell_errors(missions)]
     troubles += [*tell_drivers(missions), *tell_notes(missions), *tell_leader(missions)]
     crew = [*tell_crew(missions)]
     figures = [*tell_estimator(missions), *tell_batteries(missions)]

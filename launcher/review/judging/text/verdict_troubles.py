@@ -10,6 +10,7 @@ from launcher.review.judging.breaks.break_rules import RELIEVE_HOST
 from launcher.review.judging.breaks.injected_faults import InjectedFault
 from launcher.review.judging.figures.setbacks import SETBACKS, SetbackKind
 from launcher.review.judging.report import Metrics
+from launcher.review.judging.safety.zone_entries import describe_zone_entry
 from launcher.review.judging.text.figure_text import OVERLOADED_S
 from launcher.review.judging.text.measured_missions import Entry, MeasuredMissions, with_seed
 from launcher.review.trace.maydays import describe_mayday
@@ -104,6 +105,17 @@ def _describe_injected(fault: InjectedFault, metrics: Metrics) -> str:
     is_lost = fault.until_s is None and any(one.is_injected and one.who in fault.who for one in metrics.setbacks)
     suffix = "; it stays out" if is_lost else ""
     return f"at {fault.at_s:.1f} s, {fault.text}, {why}{suffix}"
+
+
+def tell_zones(missions: MeasuredMissions) -> Iterator[Entry]:
+    """Yield the first entry of a robot into a keep-out zone that is no failure, and the number of further ones."""
+    entries = [
+        (seed, entry) for seed, metrics in missions.items() for entry in metrics.zone_entries or () if not entry.fails
+    ]
+    if entries:
+        seed, first = entries[0]
+        more = f" (and {len(entries) - 1} more)" if len(entries) > 1 else ""
+        yield "Zones", f"{with_seed(missions, seed)}{describe_zone_entry(first)}{more}"
 
 
 def tell_errors(missions: MeasuredMissions) -> Iterator[Entry]:
