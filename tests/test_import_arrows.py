@@ -107,7 +107,7 @@ MAY_USE = {
     "launcher/review/survey": "agents agents/belief agents/core agents/leader planning/environment planning/paths"
     " planning/links planning/radio planning/world protocol/messages",
     "launcher/review/trace": "agents agents/belief agents/core agents/reporting agents/simulated"
-    " planning/environment planning/radio protocol/carrying protocol/messages protocol/tree",
+    " planning/environment planning/radio planning/world protocol/carrying protocol/messages protocol/tree",
     "launcher/run/hosts": "agents agents/belief agents/core agents/estimators agents/hardware agents/peer"
     " agents/policies agents/ros2 agents/simulated planning/radio planning/map_files planning/mapping"
     " planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
