@@ -110,6 +110,7 @@ chaos: $(DEVELOPED)
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 4000000
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 5000000
 	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 8000000
+	$(BIN)/python -m tests.campaigns.hostile_pilot --scenes $(call size,50,500) --seed 9000000
 	$(BIN)/python -m tests.campaigns.hostile_estimator --scenes $(call size,50,500)
 	$(BIN)/python -m tests.campaigns.maydays --tours $(call size,2,10)
 	$(BIN)/python -m tests.campaigns.views $(call size,crew demo explore lab_tour laptops office rescue room3 storeys walls,)

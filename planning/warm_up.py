@@ -293,6 +293,7 @@ def stop_in_time() -> None:
         body=robot,
         motion=scene.Motion(body.BodyState(1.0, 1.0, 0.0, 0.0, 0.0)),
         walls=capsules,
+        speed_zones=[scene.SpeedZone(capsules, 0.5)],
         ground=capsules,
         persons=[scene.Hazard(None, np.ones((1, 2)), ones, ones, 0.0, 1.0)],
     )

@@ -46,6 +46,8 @@ def name_hold_ups(naming: Naming) -> Mapping[str, HoldUp]:
         "stairs": HoldUp(
             f"{naming.the} on the stairs", "stairs", after_name=" on the stairs", has_place=False, makes_rest=True
         ),
+        "keep_out": HoldUp("a keep-out zone", "keep-out zones", joined_by="because of"),
+        "speed_zone": HoldUp("a speed zone", "speed zones", joined_by="because of"),
         "ground": HoldUp("the leader's grant", "the leader's grants"),
         # The other causes that agents.core.wording.restraint_of tells apart.
         "teammate": HoldUp("a teammate", "teammates"),

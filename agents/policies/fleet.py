@@ -15,6 +15,7 @@ from planning.placements.placement_graph import PlacementGraph
 from planning.placements.wider_placements import widen
 from planning.world.door_radii import SAME_M
 from planning.world.world import World
+from planning.world.zones import NO_ZONES, Zones
 
 KEEPS_UP: Final = 0.75
 """A robot can escort a person only if its top speed is at least this share of the person's top speed."""
@@ -32,6 +33,8 @@ class RobotKind:
     """Where the robot can drive. A placement has the same index in the graphs of all kinds of a team."""
     climb_m_s: float | None = None
     """The robot's speed on stairs; None if it cannot climb stairs."""
+    zones: Zones = NO_ZONES
+    """Has the speed zones that slow the robot."""
 
     @property
     def stretch(self) -> float:
@@ -43,7 +46,7 @@ Fleet: TypeAlias = Mapping[str, RobotKind]
 """Name of each robot → its kind."""
 
 
-def alike(team: Team, graph: PlacementGraph) -> Fleet:
+def alike(team: Team, graph: PlacementGraph, world: World) -> Fleet:
     """The fleet in which every robot counts as the largest and the slowest. ``graph`` is made for that size."""
     paces_m_s = [one.climb_m_s for one in team.robots.values()]
     clear_m = team.envelope.clear_radius_m
@@ -51,7 +54,7 @@ def alike(team: Team, graph: PlacementGraph) -> Fleet:
 
     if graph.free.building is not None and climb_m_s is None:
         graph = widen(graph, 0.0, team.base_position, wheels_m=clear_m)
-    kind = RobotKind(team.least_robot_speed_m_s, clear_m, team.envelope.braking_s, graph, climb_m_s)
+    kind = RobotKind(team.least_robot_speed_m_s, clear_m, team.envelope.braking_s, graph, climb_m_s, world.zones)
     return dict.fromkeys(team.robots, kind)
 
 
@@ -82,6 +85,7 @@ def each_its_own(team: Team, graph: PlacementGraph, world: World) -> Fleet:
             own.braking_s,
             graph_for(own.clear_radius_m, has_stairs and own.climb_m_s is None),
             own.climb_m_s,
+            world.zones,
         )
         for name, own in team.robots.items()
     }

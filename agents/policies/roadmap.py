@@ -11,7 +11,9 @@ from functools import cached_property
 from typing import Final, Literal
 
 import numpy as np
+import shapely
 from numpy.typing import ArrayLike
+from shapely.geometry.base import BaseGeometry
 
 from agents.belief.tracking.forecast import Forecaster
 from agents.belief.tracking.samples import spread
@@ -52,6 +54,9 @@ MOST_GRID_POINTS: Final = 1500
 
 REACHED_SHARE: Final = 0.75
 """The robots count as enough for the floor if their chain can end at this share of the placements."""
+
+SWEPT_RADII: Final = 1.2
+"""The floor within this many clear radii of the robots' space counts as reached. The space is a little too small."""
 
 LEAST_RADIUS_M: Final = 0.02
 """Least robot radius for which placements are made.
@@ -134,6 +139,17 @@ class Roadmap:
         """The areas at doors in which no robot may park. The placements of :attr:`graph` lie outside them."""
         return DoorMouths(self.world.likely, self._robots.radius_m, self._robots.margin_m)
 
+    def is_barred(self, position: Point) -> bool:
+        """Whether a position (metres, map frame) lies in a keep-out zone, or on floor that such a zone cuts off."""
+        return not self.world.zones.keep_out.is_empty and self._barred.intersects(shapely.Point(position))
+
+    @cached_property
+    def _barred(self) -> BaseGeometry:
+        keep_out = self.world.zones.keep_out
+        swept = self.graph.free.polygon.buffer(SWEPT_RADII * self._robots.clear_radius_m, quad_segs=2)
+        unreached = shapely.get_parts(shapely.difference(self.world.free.polygon, swept))
+        return shapely.union_all([keep_out, *unreached[shapely.intersects(unreached, keep_out)]])
+
     @cached_property
     def narrows(self) -> Narrows:
         """Where the widest robot bars a person's way."""
@@ -166,7 +182,7 @@ class Roadmap:
         """The kind of each robot. All are of one kind unless the policy plans for fleets."""
         if self._tells_apart:
             return each_its_own(self.team, self.graph, self.world)
-        return alike(self.team, self.graph)
+        return alike(self.team, self.graph, self.world)
 
     def routes(self, robot: str) -> GeodesicMap:
         """The shortest paths of one robot's centre. For equal robots, the placements are usually not built."""

@@ -35,6 +35,7 @@ def check(scenario: ScenarioOrMap) -> None:
             describe_share,
             explain_share,
         )
+        from launcher.describe.scenario_file.zone_checks import describe_zones
         from launcher.run.live.admission import check_network_table, on_network
 
         check_network_table(file, read[0])
@@ -50,9 +51,10 @@ def check(scenario: ScenarioOrMap) -> None:
         caveat = explain_share(read[0].radio, read[0].robot_count) if preparation.scenario.map else ""
         carried = describe_carried(preparation.casting.roadmap)
         planner = describe_planner(preparation.casting.roadmap)
+        zones = describe_zones(preparation.casting.roadmap)
 
-        lines = *describe_reach(preparation), reach, caveat, carried, planner, *split_rule, _verdict(file, preparation)
-        for line in filter(None, lines):
+        lines = *describe_reach(preparation), *zones, reach, caveat, carried, planner, *split_rule
+        for line in filter(None, (*lines, _verdict(file, preparation))):
             tell(line)
 
 

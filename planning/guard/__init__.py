@@ -13,7 +13,8 @@ Read the files in this order:
 ``verdict``   for each command, the fastest speed that keeps all rules
 ============  ==============================================================================
 
-``ranged_places`` helps to fill the scene: it fits a person's possible positions to the robot's own ranges.
+``speed_zones`` has the tests for speed zones. ``ranged_places`` helps to fill the scene: it fits a person's possible
+positions to the robot's own ranges.
 
 The guard does not depend on pilots, planners, elections or storeys. The guard guarantees that the robot is at rest
 whenever a person or a passer-by touches its front. This is the *passive safety* of S. Bouraine, T. Fraichard and H.

@@ -21,7 +21,8 @@ from planning.arrays import Bools
 from planning.guard.body import Body
 from planning.guard.outlines import Margin
 from planning.guard.scene import FlightEntry, Hazard, Scene
-from planning.guard.stopping import StoppingTracks
+from planning.guard.speed_zones import arrive_slowly, may_be_within
+from planning.guard.stopping import NO_HEADINGS, StoppingTracks
 from planning.guard.tracks import NO_SPEEDS, give_way, keep_clear, stay_within, swing_clear
 from planning.segments import list_discs
 
@@ -178,6 +179,26 @@ def stairs(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
         yield Permit(np.asarray(~(is_in_line & breaks).any(axis=2)), flight)
 
 
+def keep_out(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot keeps its whole disc and margin out of keep-out zones. If it has been pushed into one, it crawls."""
+    if scene.is_in_keep_out:
+        yield Permit(np.abs(tracks.told_m_s) <= CRAWL_M_S)
+    elif len(scene.barriers):
+        margin = Margin(float(scene.body.wall_m + scene.motion.astray_m))
+        of_disc = tracks._replace(headings_rad=NO_HEADINGS)
+        yield Permit(keep_clear(of_disc, scene.body.box, scene.barriers, margin, NO_SPEEDS))
+
+
+def speed_zone(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
+    """A robot keeps to the limit of a speed zone, and has slowed down by the time its centre may be in the zone."""
+    if not scene.speed_zones:
+        return
+
+    yield Permit(np.abs(tracks.told_m_s) <= find_zone_limit_m_s(scene) + 1e-9)
+    for zone in scene.speed_zones:
+        yield Permit(arrive_slowly(tracks.places, tracks.speeds_m_s, zone.border, _error_m(scene), zone.limit_m_s))
+
+
 def ground(scene: Scene, tracks: StoppingTracks) -> Iterator[Permit]:
     """A robot stays within its reserved area."""
     yield Permit(stay_within(tracks.places, scene.ground, scene.body.ground_m))
@@ -193,6 +214,8 @@ LIMITS: Final[tuple[Callable[[Scene, StoppingTracks], Iterator[Permit]], ...]] =
     backing,
     person,
     stairs,
+    keep_out,
+    speed_zone,
     ground,
 )
 """All limits. If several allow the same speed, the robot's ``state`` names the first of them."""
@@ -206,6 +229,19 @@ def door_margin(body: Body, full_m: float, slack_m: float) -> Margin:
     """
     top_m_s = float(body.top_m_s) if body.takes == "velocities" else CRAWL_M_S
     return Margin(float(full_m), float(slack_m), CRAWL_M_S, top_m_s)
+
+
+def find_zone_limit_m_s(scene: Scene, ahead_m: float = 0.0) -> float:
+    """The lowest speed limit of the zones in which a robot may be, or which are within ``ahead_m``; else infinite."""
+    x, y, *_ = scene.motion.state
+    within_m = _error_m(scene) + ahead_m
+    limits_m_s = [zone.limit_m_s for zone in scene.speed_zones if may_be_within(x, y, zone.border, within_m)]
+    return min([*limits_m_s, CRAWL_M_S if scene.is_in_keep_out else math.inf])
+
+
+def _error_m(scene: Scene) -> float:
+    """How far the robot's centre may be from its stopping track."""
+    return float(scene.body.wall_m - scene.body.radius_m + scene.motion.astray_m)
 
 
 def _in_door(scene: Scene, margin_m: float) -> Margin:

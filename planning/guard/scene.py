@@ -111,6 +111,14 @@ class FlightEntry(NamedTuple):
     """A person who may be on the flight's first steps."""
 
 
+class SpeedZone(NamedTuple):
+    """The area in which a robot's centre has one speed limit."""
+
+    border: Floats
+    """(b, 5): the edges of all its rings. Their radius is the error of a pose that the robot's margin lacks."""
+    limit_m_s: float
+
+
 @dataclass(frozen=True, eq=False, slots=True, kw_only=True)
 class Scene:
     """One robot and its surroundings.
@@ -135,6 +143,11 @@ class Scene:
     flights: Sequence[FlightEntry] = ()
     pace_m_s: float = math.inf
     """The speed limit at the robot's position, which is finite on a flight of stairs."""
+    barriers: Floats = field(default_factory=lambda: NO_CAPSULES)
+    """(b, 5): the lines on which the robot could cross into a keep-out zone. Their radius is as in a speed zone."""
+    is_in_keep_out: bool = False
+    """Whether the robot has been pushed into a keep-out zone, and has not left it yet."""
+    speed_zones: Sequence[SpeedZone] = ()
     ground: Floats = field(default_factory=lambda: NO_CAPSULES)
     """(g, 5): the capsules of the area that is reserved for the robot."""
     fresh_track: Floats = field(default_factory=lambda: NOWHERE)

@@ -72,9 +72,14 @@ class World:
         return self if zones.polygons == self.zones.polygons else replace(self, zones=zones)
 
     @cached_property
-    def barriers(self) -> BaseGeometry:
-        """The lines on which a robot could cross into a keep-out zone; metres, map frame. They may be empty."""
+    def barriers(self) -> Floats:
+        """The segments (b, 2, 2) on which a robot could cross into a keep-out zone; metres, map frame."""
         return self.zones.find_barriers(self.passable or self.free)
+
+    def _beside_barriers(self, within_m: float) -> BaseGeometry:
+        """The area that may be within a distance of a barrier, given the error of a robot's pose."""
+        lines = shapely.MultiLineString(list(self.barriers))
+        return shapely.buffer(lines, within_m + self.zones.unsure_m, cap_style="square", join_style="mitre")
 
     @cached_property
     def drivable(self) -> Environment | None:
@@ -87,8 +92,8 @@ class World:
             return self.passable
 
         floor = self.passable or self.free
-        beside = shapely.buffer(self.barriers, self.zones.unsure_m, cap_style="square", join_style="mitre")
-        return floor_like(floor, shapely.difference(floor.polygon, self.zones.keep_out.union(beside)), self.anchor)
+        barred = shapely.union(self.zones.keep_out, self._beside_barriers(0.0))
+        return floor_like(floor, shapely.difference(floor.polygon, barred), self.anchor)
 
     @property
     def is_revised(self) -> bool:
@@ -140,7 +145,7 @@ class World:
             return lanes
 
         # A scanner cannot measure a passage beside a zone, so a robot needs its whole margin there.
-        return shapely.difference(lanes, shapely.buffer(self.barriers, clear_radius_m + self.zones.unsure_m))
+        return shapely.difference(lanes, self._beside_barriers(clear_radius_m))
 
     def space(self, radius_m: float, start: tuple[float, float]) -> CompiledMap:
         """Where the centre of a disc of this radius can go from a start (metres, map frame), with its shortest paths.

@@ -5,11 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
+from itertools import pairwise
 from typing import Final
 
+import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
+from planning.arrays import Floats
 from planning.building import Building
 from planning.environment import Environment
 from planning.world.zone import Zone
@@ -31,7 +34,7 @@ def zone_at(zones: Iterable[Zone], position: tuple[float, float], within_m: floa
     return next((zone for zone in zones if zone.keeps_out and shape_of(zone).dwithin(point, within_m)), None)
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Zones:
     """The zones of a mission, as one team has to respect them."""
 
@@ -52,12 +55,25 @@ class Zones:
         limits_m_s = sorted({zone.speed_m_s for zone in self.polygons if zone.speed_m_s is not None})
         return {limit_m_s: self._unite(limit_m_s) for limit_m_s in limits_m_s}
 
-    def find_barriers(self, floor: Environment) -> BaseGeometry:
-        """The *barriers*: the lines on which a robot on a floor could cross into a keep-out zone."""
+    def find_barriers(self, floor: Environment) -> Floats:
+        """The *barriers* (b, 2, 2): the segments on which a robot on a floor could cross into a keep-out zone."""
+        if self.keep_out.is_empty:
+            return np.empty((0, 2, 2))
+
         nearby = shapely.intersection(floor.polygon, shapely.buffer(self.keep_out, 4.0 * WALL_STRIP_M, quad_segs=1))
         open_floor = shapely.buffer(nearby, -WALL_STRIP_M, join_style="mitre")
-        pieces = shapely.get_parts(shapely.intersection(self.keep_out.boundary, open_floor))
-        return shapely.multilinestrings(pieces[shapely.length(pieces) > 0.0])
+        lines = shapely.get_parts(shapely.intersection(self.keep_out.boundary, open_floor))
+        corners, line = shapely.get_coordinates(lines, return_index=True)
+        return np.asarray(np.stack([corners[:-1], corners[1:]], axis=1)[line[:-1] == line[1:]])
+
+    def measure_delay_s(self, path: Floats, top_m_s: float) -> float:
+        """How much longer the speed zones make a drive along a path (m, 2) of a robot with a top speed."""
+        left: BaseGeometry = shapely.MultiLineString([*pairwise(path.tolist())])
+        delay_s = 0.0
+        for limit_m_s, shape in self.slow.items():
+            delay_s += shapely.intersection(left, shape).length * max(1.0 / limit_m_s - 1.0 / top_m_s, 0.0)
+            left = shapely.difference(left, shape)  # where zones overlap, the lowest limit holds
+        return delay_s
 
     def _unite(self, speed_m_s: float | None) -> BaseGeometry:
         shapes = [shape_of(zone) for zone in self.polygons if zone.speed_m_s == speed_m_s]

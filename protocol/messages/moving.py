@@ -359,7 +359,7 @@ class RobotTask(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     from it. Later versions may name other modes."""
     source: Text = ""
     """Who has decided: ``operator``, ``battery``, ``ladder``, ``mender``, ``search``, ``posts``, ``policy``,
-    ``escort``, ``door``, ``return`` or ``leash``. Later versions may name others."""
+    ``escort``, ``door``, ``return``, ``leash`` or ``zone``. Later versions may name others."""
     reason: Text = ""
     """Why, in a few words that follow the robot's name, such as "keeps its own link"."""
 

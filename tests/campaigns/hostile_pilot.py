@@ -31,6 +31,7 @@ KINDS = {
     scenes.FIRST_BACKING: "a footprint that backs out",
     scenes.FIRST_CLOSE: "a footprint with somebody just before or behind it",
     scenes.FIRST_DEAD_TAG: "a tag that fails behind a corner",
+    scenes.FIRST_ZONED: "keep-out zones and speed zones",
 }
 """The first seed of each kind of scene → what the scenes have."""
 

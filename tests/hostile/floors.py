@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from random import Random
 from typing import Final
@@ -22,13 +22,18 @@ from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
 from planning.map_files.storeys.drawn_building import DrawnBuilding, DrawnStairs, DrawnStorey
 from planning.map_files.storeys.stacking import stack
+from planning.mapping.raster import edges_of
 from planning.plane import APART_M, PITCH_M, beside, step_m
 from planning.world.world import World
+from planning.world.zone import Zone
 from protocol.messages import MapCorrections, Point
 from tests.missions import make_mission
 
 Area = tuple[int, float, float, float, float]
 """A layer, and the least and the greatest x and y in it; metres, building's frame."""
+
+UNSURE_M: Final = 0.2
+"""No pose has a greater error, so starts keep this much farther from keep-out zones than from walls."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -43,6 +48,18 @@ class Floor:
     closed: tuple[shapely.Polygon, ...] = ()
     """Holes in the floor that an operator has closed. No scanner sees them."""
     anchor: Point = (0.6, 0.6)
+    zones: tuple[tuple[shapely.Polygon, float | None], ...] = ()
+    """Each with its speed limit; None: robots keep out."""
+
+    @cached_property
+    def told_zones(self) -> tuple[Zone, ...]:
+        return tuple(
+            Zone(name="zone", outline=tuple(shape.exterior.coords[:-1]), speed_m_s=limit) for shape, limit in self.zones
+        )
+
+    @cached_property
+    def keep_out(self) -> list[shapely.Polygon]:
+        return [shape for shape, limit_m_s in self.zones if limit_m_s is None]
 
     @cached_property
     def world(self) -> World:
@@ -65,8 +82,8 @@ class Floor:
 
     @cached_property
     def obstacles(self) -> Floats:
-        """(w, 2, 2): those, and the edges of holes."""
-        return self._with(self.things + self.closed).walls(0.0)
+        """(w, 2, 2): those, and the edges of holes and of keep-out zones."""
+        return np.concatenate([self._with(self.things + self.closed).walls(0.0), *map(edges_of, self.keep_out)])
 
     @cached_property
     def _walkable(self) -> World:
@@ -91,7 +108,7 @@ class Floor:
             layer, west, south, east, north = chance.choice(self.areas)
             place = chance.uniform(west, east) + PITCH_M * layer, chance.uniform(south, north)
             is_free = plan.line_of_sight(place, place) and self.room(0.2).line_of_sight(place, place)
-            borders = [_border(plan), *self.things, *self.closed]
+            borders = [_border(plan), *self.things, *self.closed, *shapely.buffer(self.keep_out, UNSURE_M)]
             if (
                 is_free
                 and self.settle(place) == place
@@ -200,6 +217,25 @@ def _stairwell() -> Floor:
     return Floor(_storeys(3, 6, 7, *stairs), ((3, 3, 3, 4, 5.5), (4, 1.5, 3, 2.5, 5.5), (1, 0.5, 0.5, 5, 3)))
 
 
+def _zoned_hall() -> Floor:
+    """A triangle and a thin strip to keep out of, and two speed zones that overlap."""
+    triangle = shapely.Polygon([(2.0, 3.2), (3.6, 3.6), (2.4, 4.6)])
+    zones = (triangle, None), (shapely.box(7.0, -1, 7.04, 3), None), (shapely.box(3.5, -1, 5.5, 2), 0.5)
+    return Floor(_plan(shapely.box(0, 0, 9, 6)), ((0, 0, 0, 9, 6),), zones=(*zones, (shapely.box(5, 1, 5.2, 6), 0.2)))
+
+
+def _zoned_room() -> Floor:
+    """The room behind three doors is a keep-out zone, and the floor before one of them a speed zone."""
+    zones = (shapely.box(3.1, 0, 6, 5), None), (shapely.box(2.0, 3.2, 3.0, 5), 0.3)
+    return replace(_doors(), areas=((0, 0, 0, 3, 5),), zones=zones)
+
+
+def _zoned_stairs() -> Floor:
+    """A keep-out zone begins at the last step of a flight, and a speed zone ends at its first."""
+    zones = (shapely.box(PITCH_M + 2, 6.0, PITCH_M + 4, 8), None), (shapely.box(2, 2.0, 4, 3.0), 0.25)
+    return replace(_stairs((0, 0.5, 0, 5.5, 3.5), (2, 2.5, 3, 3.5, 5), (1, 0.5, 0.5, 5.5, 9)), zones=zones)
+
+
 _MAKERS: Final = {
     "hall": _hall,
     "doors": _doors,
@@ -214,7 +250,10 @@ _MAKERS: Final = {
 FLOORS: Final = tuple(_MAKERS)
 """Those on which robots are scattered. The others are only staged."""
 
-_MAKERS |= {"radiators": _radiators, "leaves": _leaves}
+_ZONED: Final = {"zoned hall": _zoned_hall, "zoned room": _zoned_room, "zoned stairs": _zoned_stairs}
+ZONED_FLOORS: Final = tuple(_ZONED)
+
+_MAKERS |= {"radiators": _radiators, "leaves": _leaves} | _ZONED
 
 
 @cache

@@ -4,6 +4,8 @@
 promise      a robot
 ===========  ======================================================================================================
 wall, drop   never touches a wall, a closed area, or the first step of a flight that it cannot take
+keep-out     never reaches into a keep-out zone
+speed zone   is no faster than the limit of a speed zone while its centre is in it
 thing        never touches a thing that has been in its scans for its stopping time plus two sweeps
 teammate     never touches another robot; in a split team, it does not move towards one that it touches
 lease, hold  stands and does not turn, once it has had the time to brake; it may retreat without a lease
@@ -65,6 +67,8 @@ class Judgement:
     """For each robot, how far it has driven, and the greatest share of its top speed."""
     backed_m: float = 0.0
     """How far robots that are blind behind have reversed."""
+    slowed_s: float = 0.0
+    """For how long robots have driven in speed zones, at more than half of the limit."""
     flights_entered: int = 0
     stood_for: int = 0
     """How often a walker has run into a robot that was not moving towards them."""
@@ -112,7 +116,8 @@ class _Conduct:
 
     def judge(self) -> None:
         teammates = self._strangers() if self.scene.is_split else self._teammates()
-        found = self._obstacles(), teammates, self._orders(), self._backing(), self._stairs(), self._walkers()
+        paces = self._backing(), self._stairs(), self._speed_zones()
+        found = self._obstacles(), teammates, self._orders(), *paces, self._walkers()
         self.judgement.findings += [one for findings in found for one in findings]
         self.judgement.driven_m.append(float(self.speeds_m_s.sum() * TICK_S))
         self.judgement.top_shares.append(float(self.speeds_m_s.max() / self.build.robot_speed_m_s))
@@ -130,12 +135,26 @@ class _Conduct:
         drops = [*floor.closed]
         if self.building is not None and self.build.climb_m_s is None:
             drops += [gate.strip(gate.storey, 0.0, 1.0) for gate in self.building.gates]
-        for promise, shapes in (("wall", [floor.plan.polygon.boundary]), ("drop", drops), ("thing", floor.things)):
+        kinds = {
+            "wall": [floor.plan.polygon.boundary],
+            "drop": drops,
+            "thing": floor.things,
+            "keep-out": floor.keep_out,
+        }
+        for promise, shapes in kinds.items():
             for shape in shapes:
                 gaps_m = shapely.distance(shape, self.outlines) - self.padding_m
                 self._note_gaps(promise, gaps_m, self.speeds_m_s)
                 for tick in _beginnings(gaps_m < -TOUCHING_M if self.padding_m else gaps_m <= 0.0):
                     yield self._finding(promise, tick, self._excuse_thing(shape, tick) if promise == "thing" else "")
+
+    def _speed_zones(self) -> Iterator[Finding]:
+        for shape, limit_m_s in self.floor.zones:
+            if limit_m_s is not None:
+                is_inside = shapely.intersects_xy(shape, *self.track.T)
+                self.judgement.slowed_s += TICK_S * np.count_nonzero(is_inside & (self.speeds_m_s > 0.5 * limit_m_s))
+                too_fast = is_inside & (self.speeds_m_s > limit_m_s + 1e-6)
+                yield from (self._finding("speed zone", tick) for tick in _beginnings(too_fast)[:1])
 
     def _strangers(self) -> Iterator[Finding]:
         for row, (other, track) in enumerate(zip(self.scene.robots, self.played.robots, strict=True)):

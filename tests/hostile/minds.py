@@ -42,8 +42,11 @@ class SceneTables:
         self._shared = floor.tables
         self._robots = briefing.team.robots
         self._own = Atlas(roadmap_for(briefing, floor.world)).plan
+        self._has_zones = bool(floor.zones)
 
     def steered_floor(self, robot: str):
+        if self._has_zones:  # the distance from a zone depends on the team's errors
+            return self._own.steered_floor(robot)
         return self._shared.steered_floor("robot2" if self._robots[robot].climb_m_s is None else "robot1")
 
     def __getattr__(self, name: str):

@@ -185,6 +185,7 @@ MUTANTS: Final[dict[str, Callable[[pytest.MonkeyPatch], None]]] = {
     "lease": _without_lease,
     "operator": _without_operator,
     **{name: partial(_without, name) for name in ("walls", "scan", "unseen", "backing", "person", "stairs", "ground")},
+    **{name: partial(_without, name) for name in ("keep_out", "speed_zone")},
     "passers_by": _without_passers_by,
     "nobody_in_failed_rays": partial(_unseen_without, covered=None),
     "fast_on_late_scans": partial(_unseen_without, is_overdue=False),

@@ -20,7 +20,7 @@ from planning.footprint import enclosing_radius_m, rectangle
 from planning.plane import APART_M, PITCH_M, step_m
 from planning.radio.radio_model import RadioModel
 from protocol.messages import Point
-from tests.hostile.floors import FLOORS, Floor, floor_named
+from tests.hostile.floors import FLOORS, ZONED_FLOORS, Floor, floor_named
 from tests.hostile.scan_faults import ScanFault, draw_fault
 from tests.hostile.stagings import (
     SCANNED_STAGINGS,
@@ -74,6 +74,9 @@ FIRST_CLOSE: Final = 7_000_000
 
 FIRST_DEAD_TAG: Final = 8_000_000
 """From this seed on, a robot without a scanner rushes after a person whose tag fails just behind a corner."""
+
+FIRST_ZONED: Final = 9_000_000
+"""From this seed on, the floor has keep-out zones and speed zones, and the first robot heads into one."""
 
 SCANNERS: Final = (
     *[None] * 3,
@@ -195,6 +198,7 @@ class HostileScene:
             retreat_after_s=10.0 * RETREAT_S if self.is_relayed else 60.0,
             ranging=RangingModel(tag=self.tag, through_walls=self.tag is not None, needs_sight=self.tag is None),
             drivers={one.name: DriverChoice(driver=one.kind) for one in self.robots if one.has_driver},
+            zones=self.floor.told_zones,
         )
         return mission.with_fleet({one.name: one.build for one in self.robots})
 
@@ -202,6 +206,8 @@ class HostileScene:
 def draw_scene(seed: int) -> HostileScene:
     """The scene of a seed. Most have one robot and last under four seconds, so that thousands are cheap."""
     chance = Random(f"{seed}/scene")
+    if seed >= FIRST_ZONED:
+        return _draw_zoned_scene(seed, chance)
     if seed >= FIRST_DEAD_TAG:
         return _draw_dead_tag_scene(seed, chance)
     if seed >= FIRST_CLOSE:
@@ -239,6 +245,32 @@ def draw_scene(seed: int) -> HostileScene:
         delay_s=chance.choices((0.02, 0.2), (4, 1))[0],
         is_relayed=chance.random() < 0.5 and not any(one.silent for one in walkers),
         tag=chance.choice((None, None, None, "helmet", "body")) if is_ranged else None,
+    )
+
+
+def _draw_zoned_scene(seed: int, chance: Random) -> HostileScene:
+    """One robot of any kind, with all its troubles, which may have a footprint."""
+    floor = floor_named(name := ZONED_FLOORS[seed % len(ZONED_FLOORS)])
+    duration_s = 6.0
+    robot = _draw_robot(chance, 1, duration_s, scanner=chance.random() < 0.4, climbs=True)
+    if robot.kind == "velocities" and chance.random() < 0.4:
+        footprint = chance.choice(FOOTPRINTS)
+        build = structs.replace(robot.build, footprint=footprint, robot_radius_m=enclosing_radius_m(footprint))
+        robot = replace(robot, build=build)
+
+    goal = chance.choice(floor.zones)[0].intersection(floor.plan.polygon).centroid
+    start = floor.draw_place(chance, robot.build.clear_radius_m)
+    return HostileScene(
+        seed=seed,
+        floor_name=name,
+        robots=(replace(robot, start=start, goal=(goal.x, goal.y), insists_s=chance.uniform(2.0, 4.0)),),
+        walkers=(),
+        duration_s=duration_s,
+        control_hz=chance.choices((10.0, 5.0), (4, 1))[0],
+        loss=chance.choice((0.0, 0.0, 0.1)),
+        delay_s=0.02,
+        is_relayed=chance.random() < 0.5,
+        tag=None,
     )
 
 

@@ -20,6 +20,7 @@ class Tally:
     closest_m: dict[str, float] = field(default_factory=dict)
     driven_m: list[float] = field(default_factory=list)
     top_shares: list[float] = field(default_factory=list)
+    slowed_s: float = 0.0
     flights_entered: int = 0
     stood_for: int = 0
     said: Counter[str] = field(default_factory=Counter)
@@ -36,6 +37,7 @@ class Tally:
         self.closest_m |= {kind: min(m, self.closest_m.get(kind, math.inf)) for kind, m in judged.closest_m.items()}
         self.driven_m += judged.driven_m
         self.top_shares += judged.top_shares
+        self.slowed_s += judged.slowed_s
         self.flights_entered += judged.flights_entered
         self.stood_for += judged.stood_for
         self.said += played.said

@@ -20,6 +20,7 @@ from tests.hostile.scenes import (
     FIRST_FAULTY,
     FIRST_REAL,
     FIRST_SPLIT,
+    FIRST_ZONED,
     draw_scene,
     stage_decoy_at_stairs,
     stage_glance,
@@ -33,6 +34,9 @@ NEAR_M = {"wall": 0.08, "drop": 0.15, "thing": 0.15, "teammate": 0.35, "person":
 TRIED_LIMITS = {one.__name__ for one in LIMITS} - {"odometry"}
 """Late poses have scenes of their own, in :mod:`tests.campaigns.late_odometry`."""
 
+OF_ZONES = {"keep_out", "speed_zone"}
+"""These limits are tried on floors of their own."""
+
 FOUND_OUT = {
     "lease": ("lease", (50, 60, 134)),
     "operator": ("hold", (299, 30, 48)),
@@ -43,6 +47,8 @@ FOUND_OUT = {
     "person": ("person", (8, 9, 26)),
     "stairs": ("flight", (7, 20, 70)),
     "ground": ("teammate", (170, 22, 181)),
+    "keep_out": ("keep-out", range(FIRST_ZONED, FIRST_ZONED + 10)),
+    "speed_zone": ("speed zone", range(FIRST_ZONED, FIRST_ZONED + 10)),
     "passers_by": ("passer-by", (82, 59, 85)),
     "nobody_in_failed_rays": ("passer-by", (2001327, 2001000, 2001317)),
     "fast_on_late_scans": ("passer-by", (2000229, 2000128, 2001797)),
@@ -93,7 +99,7 @@ def assert_kept_and_tried(seeds):
     assert np.mean(tally.driven_m) > 1.0 and tally.fast_share > 0.5, str(tally)
     assert all(tally.closest_m[kind] < near_m for kind, near_m in NEAR_M.items()), str(tally)
     assert tally.flights_entered and tally.stood_for >= 20, str(tally)
-    assert TRIED_LIMITS | {"passer-by", "retreating"} <= tally.said.keys(), str(tally)
+    assert (TRIED_LIMITS - OF_ZONES) | {"passer-by", "retreating"} <= tally.said.keys(), str(tally)
     assert not tally.false_stops, "all poses are on time"
     assert tally.excused.total() <= 0.03 * tally.scenes, str(tally)
 
@@ -165,6 +171,17 @@ def test_a_robot_at_most_crawls_into_a_person_whose_tag_has_failed_behind_a_corn
         tally.add(seed)
     assert not tally.breaches, str(tally)
     assert np.mean(tally.driven_m) > 2.0 and tally.closest_m["person"] < NEAR_M["person"], str(tally)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("scenes", [30, *further(100)])
+def test_no_robot_enters_a_keep_out_zone_or_speeds_in_a_speed_zone(scenes):
+    tally = Tally()
+    for seed in range(FIRST_ZONED, FIRST_ZONED + scenes):
+        tally.add(seed)
+    assert not tally.breaches and not tally.excused, str(tally)
+    assert tally.closest_m["keep-out"] < NEAR_M["drop"] and tally.slowed_s > 0.3 * scenes, str(tally)
+    assert tally.said.keys() >= OF_ZONES, str(tally)
 
 
 @pytest.mark.long

@@ -11,7 +11,7 @@ from typing import Final
 
 import numpy as np
 
-from agents.leader.drives.detours import Blocked, find_detours
+from agents.leader.drives.detours import Blocked, find_detours, find_path
 from agents.policies.fleet import RobotKind
 from planning.arrays import Floats
 from protocol.messages import Point
@@ -35,8 +35,11 @@ def drive_m(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> flo
 
 
 def drive_s(kind: RobotKind, start: Point, goal: Point, blocked: Blocked) -> float:
-    """A robot's travel time between two positions; inf if it cannot get there."""
-    return time_drives_s(kind, start, np.array([goal]), np.array([drive_m(kind, start, goal, blocked)])).item()
+    """A robot's travel time between two positions, with the delay in speed zones; inf if it cannot get there."""
+    time_s = time_drives_s(kind, start, np.array([goal]), np.array([drive_m(kind, start, goal, blocked)])).item()
+    if not kind.zones.slow:
+        return float(time_s)
+    return float(time_s) + kind.zones.measure_delay_s(find_path(kind, start, goal, blocked), kind.speed_m_s)
 
 
 def time_drives_s(kind: RobotKind, start: Point, goals: Floats, lengths_m: Floats) -> Floats:

@@ -4,7 +4,8 @@ Each person gets an escort: the nearest robot that can keep up, and that the pla
 robots whose goals are near the person follow in single *file*. The default policy's file has two robots at most.
 
 A person who announces their walking paths needs an escort only while walking, and only if links are by sight. No escort
-is needed either if the planner itself places robots beside the person.
+is needed either if the planner itself places robots beside the person. Nobody follows a person into a keep-out zone:
+the planner's goals serve them from outside.
 """
 
 from __future__ import annotations
@@ -132,6 +133,8 @@ def _line_up(
     relay, and its goal is near the person.
     """
     if not (roadmap.runs("escort") and _needs_escort(target, request)):
+        return []
+    if roadmap.is_barred(target.next_position):
         return []
 
     fleet = roadmap.fleet

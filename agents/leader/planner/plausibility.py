@@ -18,6 +18,7 @@ from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
 from planning.arrays import Floats
 from planning.placements.placement_graph import PlacementGraph
+from planning.world.zones import zone_at
 from protocol.messages import Plan, Point
 
 ComingClear: TypeAlias = Callable[[Onset, Mapping[str, Floats]], tuple[Onset, dict[str, Point]]]
@@ -57,6 +58,8 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | 
     left_out: dict[str, Point] = {}
     for name, position in request.onset.places.items():
         inside = position if name == base else nearest_free(graph_of(name), position)
+        if inside is None and _is_pushed_into_zone(roadmap, position):
+            inside = graph_of(name).geodesics.nearest_point(position)
         if inside is None:
             left_out[name] = position
         else:
@@ -85,6 +88,13 @@ def make_plausible(request: PlanRequest, roadmap: Roadmap, clear: ComingClear | 
     return PlausibleRequest(
         replace(request, onset=onset, lost=lost, previous=previous, links=links), left_out, hemmed_in
     )
+
+
+def _is_pushed_into_zone(roadmap: Roadmap, position: Point) -> bool:
+    """Whether a robot is in a keep-out zone or too near to one. It needs a task, with which it drives out by itself."""
+    world = roadmap.world
+    within_m = roadmap.team.envelope.clear_radius_m + world.zones.unsure_m
+    return zone_at(world.zones.polygons, position, within_m) is not None and bool(world.free.contains([position])[0])
 
 
 def _plausible_plan(plan: Plan, graph: PlacementGraph, is_revised: bool) -> Plan | None:

@@ -49,6 +49,7 @@ from agents.policies.situation import Situation
 from agents.policies.team_state import Planner
 from planning.arrays import Floats
 from planning.paths.reach_in_sight import time_in_sight
+from planning.world.zones import zone_at
 from protocol.messages import Plan, Point, RobotTask
 
 LONGEST_SIGHT_S: Final = 60.0
@@ -262,6 +263,10 @@ class TeamPlanner:
     def object_to(self, place: Point, robot: str | None) -> str:
         """Why ``robot`` cannot be sent to a position; empty if it can. Without ``robot``: why no robot can."""
         where = describe_place(place, self.roadmap.graph.free.rooms)
+        if (zone := zone_at(self.roadmap.briefing.zones, place)) is not None:
+            return f"{where} is in the keep-out zone '{zone.name}', which no order lifts: choose a position outside it"
+        if self.roadmap.is_barred(place):
+            return f"a keep-out zone cuts the robots off from {where}: choose a position on their side of it"
         if nearest_free(self.roadmap.graph, place) is None:
             return f"no robot can reach {where}: it is inside a wall, or no path leads there"
         if robot is not None and nearest_free(self.roadmap.fleet[robot].graph, place) is None:

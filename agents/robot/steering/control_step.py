@@ -39,11 +39,13 @@ from agents.robot.steering.snapshot import SteeredFloor, Teammate
 from agents.robot.steering.snapshot_maker import SnapshotMaker
 from agents.robot.steering.teammates import Teammates
 from agents.robot.steering.trail import RetreatTrail
+from agents.robot.steering.zone_exit import ZoneExit
 from planning.arrays import Floats
 from planning.guard.body import BodyState
 from planning.guard.scene import NOWHERE, Scene
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic_table import GeodesicTable
+from planning.segments import NO_CAPSULES
 from protocol.messages import Capsule, RobotTask, Router, State
 
 TURNS_S: Final = 0.5
@@ -119,6 +121,7 @@ class DriverSeat:
         put_down: Callable[[], Sequence[Router]] = tuple,
     ) -> None:
         self._routers = FloorRouters(put_down)
+        self._zone_exit = ZoneExit()
         team = briefing.team
         rates = briefing.rates
         own = briefing.team.robots[name]
@@ -238,8 +241,20 @@ class DriverSeat:
             self._track.forget()
         elif body.backs_m_s:
             fresh = self._track.follow(position, motion.state.speed_m_s, now_s)
+        way_out = None if woken.lost else self._zone_exit.lead(floor, body, position)
+        if task is not None and way_out is not None:
+            goal = way_out.item(-1, 0), way_out.item(-1, 1)
+            task = RobotTask(robot=self._name, goal=goal, insists=True, source="zone", reason="leaves a keep-out zone")
         scene = Scene(
-            body=body, motion=motion, lease_s=lease_s, is_held=task is None, ground=held.usable, fresh_track=fresh
+            body=body,
+            motion=motion,
+            lease_s=lease_s,
+            is_held=task is None,
+            barriers=floor.barriers if way_out is None else NO_CAPSULES,
+            is_in_keep_out=way_out is not None,
+            speed_zones=floor.speed_zones,
+            ground=held.usable,
+            fresh_track=fresh,
         )
         state = self._commander.foresee(scene, woken.heading_rad)
         near = Vicinity(floor, position)
@@ -257,7 +272,7 @@ class DriverSeat:
         else:
             # The pilot searches again whenever the task changes. A new explanation alone should not cause that.
             unexplained = structs.replace(self.obeyed, source="", reason="")
-            command, manoeuvre = self._steer(scene, state, near, floor, unexplained, teammates, part, now_s)
+            command, manoeuvre = self._steer(scene, state, near, floor, unexplained, teammates, part, way_out, now_s)
         self.costs = manoeuvre.costs
         if woken.lost:
             turning = Scene(body=body, motion=motion, lease_s=lease_s, is_held=is_held, walls=floor.walls)
@@ -314,6 +329,7 @@ class DriverSeat:
         task: RobotTask,
         teammates: Sequence[Teammate],
         part: PartView,
+        way_out: Floats | None,
         now_s: float,
     ) -> tuple[Command, Manoeuvre]:
         """Complete the scene ``bare``, let the pilot propose motions, and choose the command among them."""
@@ -353,6 +369,8 @@ class DriverSeat:
             is_wary=part.is_wary and self._drives_in_parts,
             wrecks=wrecks,
         )
+        if way_out is not None:
+            snapshot = replace(snapshot, way_out=way_out, yielding=None, clearing=None)
         command = self._commander.choose(around.scene, self._pilot.propose(snapshot, self._watch.haste(now_s)), now_s)
         manoeuvre = self._pilot.conclude(snapshot, command)
         self._path = manoeuvre.path

@@ -121,7 +121,7 @@ class CourseKeeper:
         """The course to a goal. ``obstacles`` (o, 5) are discs around standing robots and persons."""
         course = self._course
         position = snapshot.position
-        drawn = snapshot.scene.walls, snapshot.silent, snapshot.things
+        drawn = snapshot.scene.walls, snapshot.scene.barriers, snapshot.silent, snapshot.things
 
         # Move the window with the robot, and measure the clearances again if the window or an obstacle has changed.
         if course is None or math.dist(position, self._middle) > SHIFT_M or drawn[0] is not self._drawn[0]:
@@ -129,7 +129,7 @@ class CourseKeeper:
             course = None
         if course is None or any(one is not known for one, known in zip(drawn, self._drawn, strict=True)):
             self._drawn = drawn
-            clearances = self._measure(snapshot.silent, snapshot.things)
+            clearances = self._measure(*drawn[1:])
         else:
             clearances = course.clearances
 
@@ -165,6 +165,9 @@ class CourseKeeper:
 
     def _find_path(self, snapshot: Snapshot, goal: Point) -> tuple[Floats, LocalPath]:
         """The shortest path to the goal, and its part on the robot's storey or flight of stairs."""
+        if snapshot.way_out is not None:
+            return snapshot.way_out, LocalPath(snapshot.way_out)
+
         routes = snapshot.floor.routes
         position = snapshot.position
         stairs = snapshot.stairs

@@ -150,6 +150,9 @@ BEARINGS: Final = 4
 """A *hazard* is a group of positions at which somebody may be. This many of them represent the group in a rollout. They
 are spread from its leftmost to its rightmost position."""
 
+ZONE_AHEAD_M: Final = 0.1
+"""Rollouts keep to the limit of a speed zone from this far before it. Farther away, the guard slows the robot."""
+
 _DUE: Final = None, -math.inf
 """The value of ``Pilot._searched`` that forces a new search."""
 
@@ -321,7 +324,9 @@ class Pilot:
 
         # Remember how the guard has treated the options.
         is_barred = (
-            command.limit in ("walls", "scan") and command.because_of is None and self.body.takes == "velocities"
+            command.limit in ("walls", "keep_out", "scan")
+            and command.because_of is None
+            and self.body.takes == "velocities"
         )
         is_stopped = math.hypot(*drive.velocity) <= _creep_m_s(self.body)
         self._is_hemmed_in = (is_barred or self._is_hemmed_in) and is_stopped and left_m > 0.0
@@ -470,7 +475,7 @@ def _end_refused(snapshot: Snapshot, tracks: Floats, commands: Floats, crashes: 
 
     stops = track_velocities(scene.body, scene.motion, commands[:, 0].copy(), commands[:, 1].copy())
     permitted = (np.abs(stops.told_m_s) > _creep_m_s(scene.body)) | (stops.told_m_s[:, :1] == 0.0)
-    for permit in (*limits.walls(scene, stops), *limits.scan(scene, stops)):
+    for permit in (*limits.walls(scene, stops), *limits.keep_out(scene, stops), *limits.scan(scene, stops)):
         permitted &= True if permit.speeds is None else permit.speeds
 
     is_refused = ~permitted.reshape(-1, len(commands), SPEEDS).all(axis=0).any(axis=1)
@@ -500,7 +505,7 @@ def _list_nearest_hazards(snapshot: Snapshot, body: SteeredBody) -> Floats:
 def _dynamics(snapshot: Snapshot, body: SteeredBody) -> Dynamics:
     """The body's dynamics, with the speed limit that applies at the robot's position."""
     dynamics = body.dynamics
-    pace_m_s = float(snapshot.scene.pace_m_s)
+    pace_m_s = float(min(snapshot.scene.pace_m_s, limits.find_zone_limit_m_s(snapshot.scene, ZONE_AHEAD_M)))
     if pace_m_s >= dynamics.top_m_s:
         return dynamics
     return dynamics._replace(top_m_s=pace_m_s, reverse_m_s=min(dynamics.reverse_m_s, pace_m_s))

@@ -13,12 +13,13 @@ from functools import lru_cache
 from typing import NamedTuple
 
 import numpy as np
+from shapely.geometry.base import BaseGeometry
 
 from agents.robot.steering.stairs import Clearing, Stairs
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.guard.body import BodyState
-from planning.guard.scene import Scene
+from planning.guard.scene import Scene, SpeedZone
 from planning.links.link_model import LinkModel
 from planning.paths.geodesic import GeodesicMap
 from planning.segments import NO_CAPSULES
@@ -55,6 +56,13 @@ class SteeredFloor:
     doors: Doors
     person_m: float
     """The radius of the widest person."""
+    passable: Environment
+    """The floor within ``walls``."""
+    keep_out: BaseGeometry | None
+    """The union of the keep-out zones; None if there are none."""
+    barriers: Floats
+    speed_zones: tuple[SpeedZone, ...]
+    """These two are as in a :class:`planning.guard.scene.Scene`."""
 
     def find_path(self, start: Point | Floats, goal: Point | Floats) -> Floats:
         """The shortest path (m, 2) between the free points nearest to two positions; of length 0 if there is none."""
@@ -171,3 +179,5 @@ class Snapshot:
     """Whether a passer-by may be a teammate (:mod:`agents.robot.perception.strangers`)."""
     may_part: bool = False
     """Whether the robot drives on when it is cut off from its leader."""
+    way_out: Floats | None = None
+    """(m, 2): the robot's path out of a keep-out zone; None unless it is in one."""

@@ -82,7 +82,7 @@ def check_robots_suffice(
     remedy = ""
     for (place, point), needed in zip(places.items(), relays, strict=True):
         where = f"{place} {text_of(point, roadmap.world.free.building)}"
-        if needed == NO_CHAIN and explores:
+        if needed == NO_CHAIN and (explores or roadmap.is_barred(point)):
             continue
         if needed == NO_CHAIN and is_limited and mission.placements == "cells":
             return (

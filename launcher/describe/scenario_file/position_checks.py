@@ -15,6 +15,7 @@ from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.describe.scenario_file.scenery_checks import check_scenery, scenery_of
 from launcher.describe.scenario_file.starts import checked_starts, explores
 from launcher.describe.scenario_file.true_floor import check_same_building, read_true_floor
+from launcher.describe.scenario_file.zone_checks import check_zones
 
 
 def check_positions(scenario: Scenario, ground: Ground, *, with_chains: bool) -> None:
@@ -55,6 +56,7 @@ def _check(scenario: Scenario, ground: Ground, *, with_chains: bool) -> None:
     casting = Casting(mission, ground.environment, true_floor=true_floor, scenery=scenery_of(file, scenario, mission))
     check_scenery(file, mission, casting.truth)
     if with_chains:
+        check_zones(file, scenario, mission, casting.roadmap)
         check_robots_suffice(ground, scenario, mission, casting.roadmap, _ignore, explores=explores(scenario, ground))
 
 

@@ -66,6 +66,7 @@ from launcher.describe.scenario_file.sensor_lines import check_choosing_tags, ch
 from launcher.describe.scenario_file.starts import checked_starts, explores
 from launcher.describe.scenario_file.storey_reach import check_storeys
 from launcher.describe.scenario_file.true_floor import check_openings, check_same_building, read_true_floor
+from launcher.describe.scenario_file.zone_checks import check_zones
 from launcher.kernels import parts_for, warm_up
 from planning.cells.forecast import forecast_cells
 from planning.cells.mutual_visibility import TooManyCells
@@ -203,7 +204,8 @@ def _prepare(
     if mission.placements == "cells":
         _check_cells(file, mission, casting.certain_sight)
     try:
-        warnings = check_robots_suffice(
+        warnings = check_zones(file, scenario, mission, casting.roadmap)
+        warnings += check_robots_suffice(
             ground, scenario, mission, casting.roadmap, announce, explores=explores(scenario, ground)
         )
     except TooManyCells as problem:

@@ -14,6 +14,7 @@ from launcher.describe.scenario_file.ground import Ground, named, start_ground
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import counted
 from planning.arrays import Floats
+from planning.world.zones import shape_of
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -167,6 +168,14 @@ def _candidates(ground: Ground, scenario: Scenario) -> Floats:
         if table.from_s == 0.0:
             shape = shapely.Polygon(table.thing.outline)
             candidates = candidates[~shapely.dwithin(shape, shapely.points(candidates), radius)]
+
+    # No keep-out zone is near a start, or lies between it and the base station.
+    keep_out = shapely.union_all([shape_of(zone) for zone in scenario.laid_zones if zone.keeps_out])
+    if not keep_out.is_empty and not keep_out.intersects(shapely.Point(base)):
+        error_m = max(alike.robots.pose_bound_m for alike in scenario.by_robot.values())
+        is_near = shapely.dwithin(keep_out, shapely.points(candidates), radius + error_m)
+        is_behind = [keep_out.intersects(shapely.LineString([base, start])) for start in candidates]
+        candidates = candidates[~(is_near | np.array(is_behind, np.bool_))]
     return candidates
 
 

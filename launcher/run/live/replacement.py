@@ -12,6 +12,7 @@ from typing import Final
 from agents.mission import Mission
 from launcher.describe.scenario_file.ground import Ground
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.zone_checks import object_to_start
 from launcher.run.live.supervisor import PeerProcesses
 from launcher.wording import named_persons, text_of
 from planning.space import Space
@@ -68,6 +69,8 @@ class Replacements:
         radii_m |= {robot.name: mission.build_of(robot.name).clear_radius_m for robot in mission.robots}
         base = mission.base_station.start
         self._ground.check_walk("robots.radius_m", {AT: at}, radii_m[name], base, "base.position", mission.door_radii)
+        if objection := object_to_start(mission, self._ground.environment, at, radii_m[name]):
+            raise ScenarioFault(f"{given} {objection}; choose another position")
 
         for entry in (*mission.persons, *mission.robots):
             place = self._find(entry.name) or entry.start

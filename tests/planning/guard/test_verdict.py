@@ -12,13 +12,19 @@ from agents.core.wheel_limits import BUILT_IN_LIMITS
 from agents.robot.steering.lateness import DURATIONS
 from planning.guard.body import BodyState
 from planning.guard.limits import LIMITS
-from planning.guard.scene import Commands, FlightEntry, Motion, ScanScene, Scene
+from planning.guard.scene import Commands, FlightEntry, Motion, ScanScene, Scene, SpeedZone
 from planning.guard.verdict import judge, length_on_ground, turning_s
 from tests.missions import steered_body
 from tests.planning.guard.scenes import BODY, MISSION, hazard_at, permitted, scene_of
 
 AHEAD = np.array([(0.7, -5.0, 0.7, 5.0, 0.0)])
 STEPS = FlightEntry((0.6, 0.0), (1.0, 0.0), 1.0, 0.5)
+
+
+def zone_between(west_m, east_m, limit_m_s):
+    corners = np.array([(west_m, -5.0), (east_m, -5.0), (east_m, 5.0), (west_m, 5.0)])
+    return SpeedZone(np.column_stack([corners, np.roll(corners, -1, axis=0), np.zeros(4)]), limit_m_s)
+
 
 BINDING = [
     ("lease", {"lease_s": 0.0}),
@@ -35,6 +41,10 @@ BINDING = [
     ("stairs", {"flights": [STEPS._replace(middle=(0.2, 0.0))]}),
     ("stairs", {"flights": [STEPS._replace(barred_by="agent")]}),
     ("stairs", {"pace_m_s": 0.5}),
+    ("keep_out", {"barriers": AHEAD}),
+    ("keep_out", {"is_in_keep_out": True}),
+    ("speed_zone", {"speed_zones": [zone_between(0.3, 9.0, 0.5)]}),
+    ("speed_zone", {"speed_zones": [zone_between(-9.0, 9.0, 1.0)]}),
     ("ground", {"ground": np.array([(0.0, 0.0, 0.3, 0.0, BODY.ground_m)])}),
 ]
 
