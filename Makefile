@@ -129,6 +129,7 @@ docs: $(DEVELOPED)
 	@$(INSTALL) --no-deps --require-hashes --requirement docs/site/graphviz.lock
 	$(BIN)/python -m protocol.schemas docs/reference/messages
 	$(BIN)/python -m docs.site.election_diagram
+	$(BIN)/python -m docs.site.term_table
 	$(BIN)/python -m launcher.describe.scenario_file.reference docs/reference/scenario_keys.md
 	$(BIN)/python -m launcher.python_reference docs/reference/python.md
 

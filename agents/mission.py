@@ -309,7 +309,7 @@ class Mission(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=T
     search: Literal["chain", "exact", "one-edge", "fixed"] = "chain"
     """How the leader finds chains (:mod:`agents.thesis.deployments.proposals`)."""
     policy: PolicyChoice | None = None
-    """The policy that positions the robots; None: a built-in policy (:func:`agents.policies.loading.policy_of`)."""
+    """The policy that positions the robots; None: :func:`agents.policies.loading.policy_of` chooses it."""
     estimator: EstimatorChoice | None = None
     """The estimator that locates the persons for planners and advice; None: the built-in track."""
     motion: Literal["steering", "stages"] = "stages"

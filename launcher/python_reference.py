@@ -30,6 +30,7 @@ PUBLIC: Final = {
     },
     "Write a policy": {
         "agents.policies:Policy": ALL,
+        "agents.policies:Term": ALL,
         "agents.policies:Site": "base environment robot_speed_m_s agent_speed_m_s apart_m space placements geodesics"
         " sees chain inside",
         "agents.policies:Situation": "agent way robots relays obstacles agent_location robot_locations notes time_s"

@@ -317,13 +317,18 @@ def test_the_command_of_the_readme_compares_its_policy_in_an_empty_folder(tmp_pa
 
 
 @pytest.mark.long
-def test_the_policy_and_the_estimator_of_the_manual_run_as_they_are_printed(tmp_path: Path) -> None:
+def test_the_term_the_policy_and_the_estimator_of_the_manual_run_as_they_are_printed(tmp_path: Path) -> None:
     page = (ROOT / "docs" / "guides" / "compare.md").read_text(encoding="utf-8")
-    policy, scenario, estimator, key = (block[2] for block in CODE.finditer(page) if block[1])
+    scenario, term, weights, policy, planning, estimator, key = (block[2] for block in CODE.finditer(page) if block[1])
     assert (ROOT / "examples" / "escort.py").read_text(encoding="utf-8").endswith(policy)
+    assert (ROOT / "examples" / "near_walls.py").read_text(encoding="utf-8").endswith(term)
 
-    for name, text in {"escort.py": policy, "fit.py": estimator, "mine.toml": scenario + key}.items():
+    modules = {"near_walls.py": term, "escort.py": policy, "fit.py": estimator}
+    for name, text in (modules | {"weighted.toml": scenario + weights, "mine.toml": scenario + planning + key}).items():
         (tmp_path / name).write_text(text, encoding="utf-8")
+    weighted = simulate_scenario(tmp_path / "weighted.toml", duration_s=3.0)
+    assert not weighted.failures and weighted.weights.share > 0.5 and not weighted.weights.unused
+
     figures = simulate_scenario(tmp_path / "mine.toml", duration_s=10.0)
 
     assert not figures.failures and figures.task_sources == {"policy": 1.0}

@@ -113,7 +113,7 @@ MAY_USE = {
     " planning/environment protocol/buses protocol/credentials protocol/messages protocol/relaying",
     "launcher/run/live": "agents agents/* planning/environment protocol protocol/* planning/paths",
     "launcher/run/uwb": "agents agents/hardware protocol",
-    "launcher/simulate/evaluation": "agents agents/belief agents/core agents/estimators agents/policies"
+    "launcher/simulate/evaluation": "agents agents/belief agents/core agents/estimators agents/leader agents/policies"
     " agents/reporting agents/simulated estimation/measurements planning/* protocol/messages",
     "launcher/simulate/fast_world": "agents agents/belief agents/core agents/policies agents/robot agents/simulated"
     " planning/* protocol/messages",

@@ -6,7 +6,7 @@ import difflib
 import inspect
 import platform
 import sys
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import partial
@@ -74,13 +74,18 @@ FORESIGHT: Final = "foresight"
 """Name of Sightline's own policy."""
 
 
+def list_terms(options: Iterable[str]) -> list[str]:
+    """The sorted names of those options of the default policy that add a cost term, as ``module:Class``."""
+    return sorted(name for name in options if ":" in name)
+
+
 class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """The choice of the policy that positions the robots (:mod:`agents.policies`)."""
 
     policy: str
     """``package.module:Class``, or the short name of a built-in policy."""
     options: dict[str, Any] = {}
-    """Arguments of the class, besides the site."""
+    """Arguments of the class, besides the site. For the default policy: the name of a cost term → its weight."""
     folder: str = ""
     """The folder that is searched for the policy's module, as in :class:`DriverChoice`."""
     state: str = ""
@@ -88,6 +93,16 @@ class PolicyChoice(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
 
     def __hash__(self) -> int:
         return hash(self.policy)
+
+    @property
+    def terms(self) -> list[str]:
+        """The cost terms that the options add to the default policy, as ``module:Class``."""
+        return list_terms(self.options) if self.policy == FORESIGHT else []
+
+    @property
+    def users_classes(self) -> list[str]:
+        """The names of the user's classes that this choice runs: the policy, or the added terms."""
+        return [named for named in (self.policy, *self.terms) if is_users(named)]
 
 
 TRACK: Final = "track"
@@ -162,12 +177,12 @@ class Socket:
         return found
 
     def load_method(self, kind: str, named: str, folder: str, needed: str) -> type[Any]:
-        """Import the class of a policy or an estimator, which is built from a site.
+        """Import the class of a policy, a cost term or an estimator, which is built from a site.
 
         Random values that the module draws during the import, such as a network's weights, are equal in all processes.
 
         Args:
-            kind: ``policy`` or ``estimator``.
+            kind: ``policy``, ``term`` or ``estimator``.
             named: as for :meth:`load`.
             folder: as for :meth:`load`.
             needed: the method that the class must have.

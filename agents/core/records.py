@@ -180,7 +180,7 @@ class Planned(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag
     start of the plan's motion, and assumes that the relay stands still. Without a relay, the base station is used. At
     most a minute."""
     costs: dict[str, dict[str, float]] = {}
-    """Robot → name of a cost term → the value of that term for the chosen move. Empty if the policy names no costs."""
+    """Robot → name of a cost term → its weighted cost of the chosen goal. Empty if the planner names no costs."""
 
 
 class Weighed(msgspec.Struct, frozen=True, kw_only=True, tag_field="record", tag="weighed"):

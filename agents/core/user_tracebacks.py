@@ -1,4 +1,4 @@
-"""Tells the author of a policy or an estimator where that code has failed."""
+"""Tells the author of a policy, a cost term or an estimator where that code has failed."""
 
 from __future__ import annotations
 
@@ -12,6 +12,10 @@ class FailedPolicy(ValueError):
 
 class PolicyEnded(FailedPolicy):
     """A policy has called ``sys.exit``, has not returned in time, or has crashed its process."""
+
+
+class FailedTerm(FailedPolicy):
+    """A user's cost term has raised an exception, or returned unfit costs. The text names the term."""
 
 
 def name_policy(policy: type) -> str:

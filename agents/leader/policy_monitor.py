@@ -1,17 +1,18 @@
-"""Raises an alarm while a user's policy fails, or does not return."""
+"""Raises an alarm while a user's policy or cost term fails, or does not return."""
 
 from __future__ import annotations
 
 import math
 from typing import Final
 
-from agents.core.plug_ins import PolicyChoice, is_users
+from agents.core.plug_ins import PolicyChoice
 from agents.reporting.alarms import Concern
 
 SILENT_S: Final = 5.0
 """A plan that has been under way for this long raises the alarm."""
 
-REMEDY: Final = "the robots keep their last goals; fix the policy, or remove planning.policy"
+POLICY_REMEDY: Final = "the robots keep their last goals; fix the policy, or remove planning.policy"
+TERM_REMEDY: Final = "the robots keep their last goals; fix the term, or remove it from planning.options"
 
 
 class PolicyWatch:
@@ -22,7 +23,10 @@ class PolicyWatch:
     """
 
     def __init__(self, choice: PolicyChoice | None) -> None:
-        self._named = choice.policy if choice is not None and is_users(choice.policy) else ""
+        self._named = "" if choice is None else " or ".join(choice.users_classes)
+        has_terms = choice is not None and bool(choice.terms)
+        self._noun = "term" if has_terms else "policy"
+        self._remedy = TERM_REMEDY if has_terms else POLICY_REMEDY
         self._asked_s = math.inf
         self._failure = ""
 
@@ -36,11 +40,11 @@ class PolicyWatch:
         self._failure = failure.partition(": ")[2]
 
     def concerns(self, now_s: float) -> list[Concern]:
-        """A concern if the policy is the user's, and its plan is overdue or its last plan has failed."""
+        """A concern if the user's code takes part in plans, and a plan is overdue or the last plan has failed."""
         if not self._named:
             return []
 
         if now_s >= self._asked_s + SILENT_S:
-            text = f"the policy {self._named} has not returned for over {SILENT_S:g} s"
-            return [Concern("policy_failed", text, REMEDY, patience_s=0.0)]
-        return [Concern("policy_failed", self._failure, REMEDY)] if self._failure else []
+            text = f"the {self._noun} {self._named} has not returned for over {SILENT_S:g} s"
+            return [Concern("policy_failed", text, self._remedy, patience_s=0.0)]
+        return [Concern("policy_failed", self._failure, self._remedy)] if self._failure else []

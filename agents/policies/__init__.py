@@ -1,7 +1,7 @@
 """What does a policy get, and what does it return? A policy decides where each robot stands.
 
-Start with :mod:`agents.policies.policy`. This package exports all names that you need to write a policy of your own.
-The default policy is in :mod:`agents.leader.foresight`.
+Start with :mod:`agents.policies.policy`. This package exports all names that you need to write a policy or a cost
+term of your own. The default policy is in :mod:`agents.leader.foresight`.
 """
 
 from agents.policies.abilities import Abilities
@@ -10,6 +10,7 @@ from agents.policies.learned.observer import Observer
 from agents.policies.policy import Policy
 from agents.policies.site import Site
 from agents.policies.situation import Posts, Situation
+from agents.policies.term import Term
 from planning.training.surroundings import Observations, split_observations
 
 __all__ = [
@@ -21,5 +22,6 @@ __all__ = [
     "Posts",
     "Site",
     "Situation",
+    "Term",
     "split_observations",
 ]

@@ -1,94 +1,22 @@
-"""Builds and calls a user's policy, which may exit, hang, or keep state from an earlier mission."""
+"""Lets a user's policy stand where a built-in policy would."""
 
 from __future__ import annotations
 
-import sys
-from collections.abc import Callable, Mapping
-from copy import deepcopy
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from collections.abc import Mapping
+from typing import Any
 
-from agents.core.call_status import GivenUp, calling, give_up
-from agents.core.interrupts import Overdue, time_limit
-from agents.core.mission_seed import SeededRun, present_run
-from agents.core.user_tracebacks import PolicyEnded, locate, name_policy
-from agents.policies.loading import stated_abilities
-
-if TYPE_CHECKING:
-    from agents.policies.site import Site
-    from agents.policies.situation import Posts, Situation
-
-ResultT = TypeVar("ResultT")
-
-SLOW_S: Final = 5.0
-"""The first call that takes this long is named on standard error."""
-
-BUILDING_FACTOR: Final = 10.0
-"""The constructor may take this many times as long as a plan, because it may load or train a model."""
+from agents.policies.checked_instance import CheckedInstance
+from agents.policies.site import Site
+from agents.policies.situation import Posts, Situation
 
 
-class CheckedPolicy:
-    """Stands for a user's policy. Each simulated mission gets a new instance, at its first plan.
+class CheckedPolicy(CheckedInstance):
+    """A user's policy of the class ``kind``, which is built from a site and the options."""
 
-    The policy runs in the caller's thread, because libraries keep settings for each thread.
-
-    Args:
-        kind: the class of the policy.
-        site: what that class is built from.
-        options: the further arguments of that class. Each instance gets a copy.
-    """
-
-    def __init__(self, kind: type[Any], site: Site, options: Mapping[str, object] | None = None) -> None:
-        self.kind = kind
-        self._site = site
-        self._options = options or {}
-        self._who = f"the policy {name_policy(kind)}"
-        self._patience_s = stated_abilities(kind).patience_s
-
-        self._policy: Any = None
-        self._run: SeededRun | None = None
-        """The run for which that instance was built."""
-        self._has_warned = False
-        self._why_given_up = ""
+    def __init__(self, kind: type[Any], site: Site, options: Mapping[str, object]) -> None:
+        super().__init__("policy", kind, site, options)
 
     def plan(self, situation: Situation) -> Posts:
-        """As :meth:`agents.policies.policy.Policy.plan`. Any exception of the policy passes.
-
-        Raises:
-            PolicyEnded: the policy calls ``sys.exit``, does not return in time, or has been given up.
-        """
-        if (run := present_run()) not in (None, self._run):
-            self._run = run
-            self._policy = None
-        if self._policy is None:
-            self._policy = self._call(self._build, self._site, BUILDING_FACTOR * self._patience_s)
-        posts: Posts = self._call(self._policy.plan, situation, self._patience_s)
+        """As :meth:`agents.policies.policy.Policy.plan`. Raises as :meth:`call`."""
+        posts: Posts = self.call("plan", situation)
         return posts
-
-    def _build(self, site: Site) -> Any:
-        return self.kind(site, **deepcopy(self._options))
-
-    def _call(self, function: Callable[..., ResultT], argument: object, limit_s: float) -> ResultT:
-        if self._why_given_up:
-            raise PolicyEnded(self._why_given_up)
-
-        try:
-            with calling(self._who, limit_s), time_limit(limit_s, lambda lasted_s: self._warn(lasted_s, limit_s)):
-                return function(argument)
-        except GivenUp as problem:
-            raise PolicyEnded(str(problem)) from None
-        except SystemExit as problem:
-            status = "" if problem.code is None else repr(problem.code)
-            raise PolicyEnded(f"{locate(self.kind, problem)}: {self._who} called sys.exit({status})") from problem
-        except Overdue as problem:
-            self._why_given_up = (
-                f"{locate(self.kind, problem)}: {self._who} has not returned within {limit_s:g} s, and is not called "
-                "again; if it needs longer, raise patience_s in its abilities"
-            )
-            give_up(self._who, self._why_given_up)
-            raise PolicyEnded(self._why_given_up) from problem
-
-    def _warn(self, lasted_s: float, limit_s: float) -> None:
-        if lasted_s >= SLOW_S and not self._has_warned:
-            self._has_warned = True
-            text = f"Warning: {self._who} has not returned for {SLOW_S:g} s; its limit is {limit_s:g} s."
-            print(text, file=sys.stderr, flush=True)

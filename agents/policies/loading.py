@@ -10,18 +10,17 @@ from agents.policies.abilities import Abilities
 
 SOCKET: Final = Socket(
     {
+        FORESIGHT: "agents.leader.foresight.foresight:Foresight",
         "convoy": "agents.policies.convoy:Convoy",
         "thesis": "agents.thesis.policy:ThesisPolicy",
         "still": "agents.policies.still:Still",
     },
     "docs/guides/compare.md says what a policy does",
-    (FORESIGHT,),
 )
 """Loads policies: the built-in ones by their short names, and others as ``module:Class``."""
 
-
-DEFAULT: Final = "agents.leader.foresight.foresight:Foresight"
-"""The class that the name ``foresight`` stands for."""
+TERM_SOCKET: Final = Socket({}, "docs/guides/compare.md says what a term does")
+"""Loads the cost terms that a user adds to the default policy."""
 
 WHOLE_DEPLOYMENTS: Final = "agents.thesis.deployments.policy:WholeDeployments"
 """The reference policy for the thesis' cells, searches and auction."""
@@ -36,7 +35,12 @@ def policy_of(planning: PlanningChoices) -> PolicyChoice:
     if planning.policy is not None:
         return planning.policy
     asks_for_reference = (planning.placements, planning.search, planning.topology) != ("points", "chain", "optimum")
-    return PolicyChoice(policy=WHOLE_DEPLOYMENTS if asks_for_reference else DEFAULT)
+    return PolicyChoice(policy=WHOLE_DEPLOYMENTS if asks_for_reference else FORESIGHT)
+
+
+def is_default(planning: PlanningChoices) -> bool:
+    """Whether a mission plans with the default policy, with or without weights and terms."""
+    return policy_of(planning).policy == FORESIGHT
 
 
 def abilities_of(planning: PlanningChoices) -> Abilities:
@@ -65,8 +69,24 @@ def check_policy(choice: PolicyChoice) -> type[Any]:
     """Return the class of a policy if it can be built from a site and its options.
 
     Raises:
-        UnfitPlugIn: the class cannot be loaded, or its constructor needs other arguments.
+        UnfitPlugIn: the class or an added term cannot be loaded, or a constructor needs other arguments.
     """
     policy = load_policy(choice)
     SOCKET.check_options(policy, choice.options)
+    for named in choice.terms:
+        load_term(named, choice.folder)
     return policy
+
+
+def load_term(named: str, folder: str) -> type[Any]:
+    """The class of the cost term ``module:Class``. ``folder`` is searched after the Python path.
+
+    Raises:
+        UnfitPlugIn: the class cannot be loaded, or cannot be built from a site. The text is about the default policy.
+    """
+    try:
+        term = TERM_SOCKET.load_method("term", named, folder, "cost")
+        TERM_SOCKET.check_options(term, {})
+    except UnfitPlugIn as problem:
+        raise UnfitPlugIn(f"has the term '{named}', which {problem}") from problem
+    return term

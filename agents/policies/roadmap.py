@@ -24,7 +24,7 @@ from agents.policies.abilities import Abilities
 from agents.policies.chain_planner import ChainPlanner
 from agents.policies.constants import DEPLOYMENTS
 from agents.policies.fleet import Fleet, alike, each_its_own
-from agents.policies.loading import DEFAULT, abilities_of, policy_of
+from agents.policies.loading import abilities_of, is_default
 from agents.policies.reachable_ways import ReachableWays
 from agents.robot.perception.body import SteeredBody
 from planning.arrays import Bools, Floats, Ints
@@ -165,7 +165,7 @@ class Roadmap:
     @property
     def has_default_policy(self) -> bool:
         """Whether the mission plans with Sightline's own policy."""
-        return policy_of(self.briefing.planning).policy == DEFAULT
+        return is_default(self.briefing.planning)
 
     def runs(self, planner: str) -> bool:
         """Whether one of the leader's planners or passes is enabled (:mod:`agents.core.optional_planners`)."""

@@ -16,7 +16,18 @@ import typer
 
 from launcher.commands.options import ClusterOption, check_recording, look_in_present_folder, machines_of
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.terminal import ProgressLines, busy, check_option, complain, err, may_redraw, plainly, print_table, tell
+from launcher.terminal import (
+    ProgressLines,
+    busy,
+    check_option,
+    complain,
+    err,
+    may_redraw,
+    plainly,
+    print_table,
+    tell,
+    warn,
+)
 from launcher.wording import counted, printable
 
 if TYPE_CHECKING:
@@ -69,7 +80,8 @@ def evaluate(
         str | None,
         typer.Option(
             help="Policies, separated by commas: foresight, convoy, thesis, still, or package.module:Class. Add "
-            "+alone to let one steer without the planners that overrule it, and #name=value for an option.",
+            "+alone to let one steer without the planners that overrule it, and #name=value for an option, "
+            "such as a weight: foresight#driving=2.",
             show_default="the scenario's, and each built-in one that can plan there",
         ),
     ] = None,
@@ -284,6 +296,8 @@ def _run(evaluation: _Evaluation, output: Path, record: Path | None, machines: M
     for name, floors in rounds.items():
         with busy(f"Preparing {name} ..."):
             batch = Batch(floors, evaluation.settings, stored, None if evaluation.outcomes else record)
+        for sentence in batch.describe_unused_weights():
+            warn(sentence)
         _explain_repeats(batch, name, output)
 
         earlier = len(evaluation.outcomes)

@@ -77,7 +77,8 @@ def simulate(
         typer.Option(
             metavar="NAME",
             help="Instead of the scenario's policy: foresight, convoy, thesis, still or module:Class. Add +alone to "
-            "let it steer without the planners that overrule it, and #name=value for an option.",
+            "let it steer without the planners that overrule it, and #name=value for an option, such as a "
+            "weight: foresight#driving=2.",
         ),
     ] = None,
 ) -> None:

@@ -11,10 +11,7 @@ A *post* is the stop that a robot gets. The planner (:mod:`planning.links.best_c
     Σ_need weights[need] · Π_r misses[r][stop_r, need]  +  Σ_r costs[r, stop_r]
 
     misses = 1 - already - (covers - already) · exp(-late_s / LATENESS_SCALE_S)
-    costs  = DRIVING_COST_PER_M · travel time to the stop · the robot's speed
-           + DISTANCE_COST_PER_M · distance from the stop to the first person
-           + CHANGE_COST, unless the stop is the robot's previous post
-           + TURN_BACK_COST, DOOR_COST, CORNER_COST and BESIDE_PERSON_COST, as far as they apply
+    costs  = the weighted sum of the terms in :mod:`agents.leader.covering.costs`, and of the user's terms
 
 ``covers``, from 0 to 1, says how well a robot at the stop meets the need. ``already`` is the part of ``covers`` that
 the robot also meets from its current position. ``late_s`` is the time by which the robot arrives after the person
@@ -34,7 +31,6 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
 from typing import Final, NamedTuple
 
 import numpy as np
@@ -43,19 +39,20 @@ from scipy.spatial.distance import cdist
 
 from agents.belief.links.link_belief import Believed
 from agents.belief.links.link_margins import AMPLE_DB, GOOD_DB
-from agents.belief.tracking.demand import Demand, find_demand
-from agents.belief.tracking.target import Target
+from agents.belief.tracking.demand import find_demand
+from agents.leader.covering.costs import DRIVING_COST_PER_M, StopCosts
 from agents.leader.covering.memory import CoverMemory, all_stand, is_linked, list_covered, note_posts, recall
 from agents.leader.covering.needs import BASE, Needs, list_needs, reach_routers
-from agents.leader.covering.tables import CoverTables, choose_stops, find_in_the_way
+from agents.leader.covering.tables import CoverTables, Stops, choose_stops
 from agents.leader.covering.tree import read_tree
 from agents.leader.covering.when_due import is_slow
 from agents.leader.drives.stop_graph import Barred, StopGraph
 from agents.leader.drives.ties import find_ties
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
-from agents.policies.situation import PlannedPosts
-from planning.arrays import Bools, Floats, Ints
+from agents.policies.situation import PlannedPosts, Situation
+from agents.policies.weights import Weights
+from planning.arrays import Bools, Floats
 from planning.links.best_cover import CoverProblem, improve_cover, price_cover
 from protocol.messages import Point
 
@@ -68,35 +65,11 @@ LATENESS_SCALE_S: Final = 8.0
 SLOW_LATENESS_SCALE_S: Final = 150.0
 """The value of covering a spot falls to 1/e if a slow robot arrives this long after the person could be there."""
 
-DRIVING_COST_PER_M: Final = 0.001
-"""Cost of each metre that a robot drives to its post."""
-
-CHANGE_COST: Final = 0.025
-"""Cost of giving a robot another post."""
-
-SLOW_CHANGE_COST: Final = 0.04
-"""Cost of giving a slow robot another post."""
-
-TURN_BACK_COST: Final = 0.2
-"""Cost of turning back towards a post that the robot has just given up. The first metres of a long drive gain nothing,
-so a robot that follows each change of the estimate arrives nowhere."""
-
-TURN_BACK_M: Final = 8.0
-"""Scale of ``TURN_BACK_COST``. That cost grows as a stop lies nearer to the abandoned post than the current post does.
-It is complete at a difference of this length."""
-
 LEAST_EXCHANGE_SAVING: Final = 0.05
 """Robots exchange their posts if that saves this share of their squared driving times."""
 
 MOST_EXCHANGE_COST: Final = 0.15
 """An exchange of posts may raise the total cost by at most this amount."""
-
-DISTANCE_COST_PER_M: Final = 0.002
-"""Cost of each metre between a post and the person. If a robot covers nothing yet, this cost pulls it nearer."""
-
-WEAK_DISTANCE_COST_PER_M: Final = 0.015
-"""Cost of each metre between a post and the person after the person's link has been weak. A shorter link then helps,
-whatever the link model predicts."""
 
 AFTER_WEAK_LINK_S: Final = 10.0
 """Time after a weak link for which ``WEAK_DISTANCE_COST_PER_M`` applies."""
@@ -104,64 +77,32 @@ AFTER_WEAK_LINK_S: Final = 10.0
 HYSTERESIS_DB: Final = 3.0
 """The required margin is lower by this amount for links between the robots' current positions or posts."""
 
-DOOR_COST: Final = 0.15
-"""Cost of a post in line with a door, on stairs, or in a corridor where nobody could pass the robot."""
 
-CORNER_COST: Final = 0.02
-"""Cost of a post at a corner, where shortest paths pass."""
+class _Posed(NamedTuple):
+    """The problem of choosing posts for k robots among s stops, with the names of its costs."""
 
-CORNER_M: Final = 0.4
-"""A post is at a corner if the gap between the robot and the corner is less than this distance."""
-
-BESIDE_PERSON_COST: Final = 0.15
-"""Cost of a new post beside the person. The guard might keep a robot from turning there when the robot has to leave."""
-
-BESIDE_PERSON_M: Final = 2.5
-"""A post is beside the person within this distance."""
-
-STANDING_M_S: Final = 0.3
-"""A person below this speed counts as standing: they will still be there when the robot arrives."""
-
-
-class _Stops(NamedTuple):
-    """The s stops among which k robots choose: the base station, the robots' own stops, and those of the floor."""
-
-    rows: Ints
-    """(s,): the row of each stop in the graph of stops."""
-    positions: Floats
-    """(s, 2): metres, map frame."""
-    present: range
-    """For each robot, the index of its position."""
-    previous: range
-    """For each robot, the index of its previous post."""
-
-    @property
-    def of_team(self) -> slice:
-        """The base station, and the robots' own stops."""
-        return slice(self.previous.stop)
-
-    @property
-    def of_floor(self) -> slice:
-        """The stops that are spread over the floor."""
-        return slice(self.previous.stop, None)
+    problem: CoverProblem
+    needs: Needs
+    terms: Mapping[str, Mapping[str, Floats]]
+    """Robot → name of a term → its weighted cost (s,) of each stop."""
 
 
 class Covering:
     """Plans the posts of one team on one floor. Every result depends only on the arguments of the call."""
 
-    def __init__(self, roadmap: Roadmap) -> None:
+    def __init__(self, roadmap: Roadmap, weights: Weights) -> None:
         self._roadmap = roadmap
         self._team = roadmap.team
+        self._weights = weights
+        self._placements = choose_stops(roadmap)
+        """The rows of the placements that serve as stops."""
+        self._costs = StopCosts(roadmap, roadmap.graph.positions[self._placements], weights)
         self._tables: CoverTables | None = None
 
-    @cached_property
-    def _placements(self) -> Ints:
-        """The rows of the placements that serve as stops."""
-        return choose_stops(self._roadmap)
-
-    def plan(self, graph: StopGraph, robots: Mapping[str, Point]) -> tuple[PlannedPosts, list[Floats]]:
-        """The posts of the robots at these positions, and the groups of positions (m, 2) that must stay covered."""
+    def plan(self, graph: StopGraph, situation: Situation) -> tuple[PlannedPosts, list[Floats]]:
+        """The posts of the situation's robots, and the groups of positions (m, 2) that must stay covered."""
         request = graph.request
+        robots = situation.robots
         now_s = request.time_s
         before = recall(request)
         spots = self._roadmap.destinations
@@ -187,24 +128,28 @@ class Covering:
 
         homes = {name: at for name, at in request.homeward.items() if name in robots}
         serving = {name: at for name, at in robots.items() if name not in homes}
-        posts = self._choose(graph, serving, memory) if serving else {}
+        posts, costs = self._choose(graph, situation, serving, memory) if serving else ({}, {})
 
         plan = read_tree(self._team, request, demands, posts | homes)
-        planned = PlannedPosts.of(plan, memory=note_posts(memory, posts, now_s), attended=[*demands])
+        planned = PlannedPosts.of(plan, costs=costs, memory=note_posts(memory, posts, now_s), attended=[*demands])
         return planned, list_covered(request, demands)
 
-    def _choose(self, graph: StopGraph, robots: Mapping[str, Point], memory: CoverMemory) -> dict[str, Point]:
-        """The post of each robot, by the cost in the module's docstring."""
+    def _choose(
+        self, graph: StopGraph, situation: Situation, robots: Mapping[str, Point], memory: CoverMemory
+    ) -> tuple[dict[str, Point], dict[str, dict[str, float]]]:
+        """The post of each robot, by the cost in the module's docstring. With weights, also its costs by name."""
         previous = {name: memory.posts.get(name, at) for name, at in robots.items()}
         stops = self._list_stops(graph, [*robots.values()], [*previous.values()])
         drives_s = np.array([graph.drives_s(name, at)[stops.rows] for name, at in robots.items()])
-        problem = self._pose(graph, stops, dict(zip(robots, drives_s, strict=True)), memory)
+        posed = self._pose(situation, graph, stops, dict(zip(robots, drives_s, strict=True)), memory)
+        problem = posed.problem
+        handed: list[int] = []
 
         def choose(barred: Barred) -> dict[str, Point] | None:
             problem.costs[np.array([barred[name][stops.rows] for name in robots])] = math.inf
             if (chosen := improve_cover(problem, stops.previous) or improve_cover(problem, stops.present)) is None:
                 return None
-            handed = _hand_out(problem, drives_s[:, chosen], chosen)
+            handed[:] = _hand_out(problem, drives_s[:, chosen], chosen)
             return {name: graph[row] for name, row in zip(robots, stops.rows[handed], strict=True)}
 
         # One poor reading must not turn a robot round, so a post is not tested again while a robot drives to it.
@@ -213,33 +158,35 @@ class Covering:
 
         # Posts are handed out anew after each try, so the next robot would be sent to the same break.
         if posts := graph.avoid_breaks(robots, choose, permitted, bars_all=True):
-            return posts
+            return posts, _itemise(posed, handed) if self._weights else {}
 
         # No posts were found. Each robot keeps its previous post if that is allowed, and otherwise stays in place.
         is_allowed = problem.costs[range(len(robots)), stops.previous] < math.inf
-        return {
+        posts = {
             name: previous[name] if keeps else self._roadmap.park(name, at)
             for (name, at), keeps in zip(robots.items(), is_allowed, strict=True)
         }
+        return posts, {}
 
-    def _list_stops(self, graph: StopGraph, present: Sequence[Point], previous: Sequence[Point]) -> _Stops:
+    def _list_stops(self, graph: StopGraph, present: Sequence[Point], previous: Sequence[Point]) -> Stops:
         own = graph.rows_of([self._team.base_position, *present, *previous])
         rows = np.append(own, graph.placements.start + self._placements)
         first_previous = 1 + len(present)
-        return _Stops(rows, graph.positions[rows], range(1, first_previous), range(first_previous, len(own)))
+        return Stops(rows, graph.positions[rows], range(1, first_previous), range(first_previous, len(own)))
 
     def _pose(
-        self, graph: StopGraph, stops: _Stops, drives_s: Mapping[str, Floats], memory: CoverMemory
-    ) -> CoverProblem:
+        self, situation: Situation, graph: StopGraph, stops: Stops, drives_s: Mapping[str, Floats], memory: CoverMemory
+    ) -> _Posed:
         """The problem of choosing posts for the robots that have these travel times (s,)."""
         request = graph.request
         needs = self._list_needs(request, stops, memory)
         was_weak = request.time_s < memory.weak_s + AFTER_WEAK_LINK_S
-        shared_costs = self._price_standing(request, stops, memory, was_weak=was_weak)
+        standing = self._costs.price_standing(request, stops, memory, was_weak=was_weak)
         ties = find_ties(self._roadmap, request)
 
         misses = []
         costs = []
+        terms = {}
         for (name, own_s), here, kept in zip(drives_s.items(), stops.present, stops.previous, strict=True):
             late_s = np.maximum(own_s[:, None] - needs.due_s, 0.0)
             already = np.minimum(needs.covers, needs.covers[here])
@@ -252,86 +199,33 @@ class Covering:
             is_unfit[here] = False
             for tie in ties.get(name, ()):
                 is_unfit |= tie.find_leaving(stops.positions, graph.distances_m(tie.place)[stops.rows])
-            own_costs = shared_costs + self._price_going(name, own_s, stops, kept, memory)
-            costs.append(np.where(is_unfit, math.inf, own_costs))
+
+            going = self._costs.price_going(name, own_s, stops, kept, memory)
+            going |= self._weights.price_users_terms(stops.positions, name, situation, DRIVING_COST_PER_M)
+            terms[name] = standing | going
+            costs.append(np.where(is_unfit, math.inf, sum(standing.values()) + sum(going.values())))
 
         # The robots accept weaker links only after the person's link was weak.
         linked = self._link(request, stops, GOOD_DB if was_weak else AMPLE_DB)
         is_apart = cdist(stops.positions, stops.positions) > self._roadmap.apart_m
         is_apart[np.ix_(stops.present, stops.present)] = True
-        return CoverProblem(linked, is_apart, misses, np.array(costs), needs.weights)
+        return _Posed(CoverProblem(linked, is_apart, misses, np.array(costs), needs.weights), needs, terms)
 
-    def _list_needs(self, request: PlanRequest, stops: _Stops, memory: CoverMemory) -> Needs:
+    def _list_needs(self, request: PlanRequest, stops: Stops, memory: CoverMemory) -> Needs:
         """The needs of all persons, side by side."""
         tables = self._tables_of(request)
         crew = [
-            list_needs(one, memory.demands[one.name], request, tables, stops.positions, self._team)
+            list_needs(one, memory.demands[one.name], request, tables, stops.positions, self._team, self._weights)
             for one in request.targets
         ]
         return Needs(
             covers=np.hstack([one.covers for one in crew]),
             weights=np.concatenate([NEXT_PERSON_FACTOR**rank * one.weights for rank, one in enumerate(crew)]),
             due_s=np.concatenate([one.due_s for one in crew]),
+            terms=np.concatenate([needs.terms for needs in crew]),
         )
 
-    def _price_going(self, robot: str, drives_s: Floats, stops: _Stops, kept: int, memory: CoverMemory) -> Floats:
-        """The cost (s,) of sending a robot to each stop. ``kept`` is the index of its previous post."""
-        change_cost = SLOW_CHANGE_COST if is_slow(self._team, robot) else CHANGE_COST
-        costs = DRIVING_COST_PER_M * self._team.speed_of(robot) * drives_s
-        costs += change_cost * (np.arange(len(costs)) != kept)
-
-        if robot in memory.left:
-            abandoned, _ = memory.left[robot]
-            (from_abandoned_m,) = cdist([abandoned], stops.positions)
-            costs += TURN_BACK_COST * ((from_abandoned_m[kept] - from_abandoned_m) / TURN_BACK_M).clip(0.0, 1.0)
-        return np.asarray(costs)
-
-    def _price_standing(self, request: PlanRequest, stops: _Stops, memory: CoverMemory, *, was_weak: bool) -> Floats:
-        """The cost (s,) of standing at each stop, for any robot.
-
-        The cost grows with the distance to the first person. It is higher at a corner, where the robot would block the
-        way, and beside that person.
-        """
-        roadmap = self._roadmap
-        person = request.targets[0]
-        demand = memory.demands[person.name]
-        away_m = np.hypot(*roadmap.graph.free.space.offsets(demand.middle, stops.positions).T)
-
-        costs = (WEAK_DISTANCE_COST_PER_M if was_weak else DISTANCE_COST_PER_M) * away_m
-        costs[stops.of_team] += self._price_blocking(stops.positions[stops.of_team])
-        costs[stops.of_floor] += self._blocking_costs
-        if request.links.radio is not None:
-            costs[stops.of_floor] += self._price_nearness(person, demand, stops.positions[stops.of_floor])
-        return np.asarray(costs)
-
-    def _price_blocking(self, stops: Floats) -> Floats:
-        """The cost (m,) of standing at each of some stops (m, 2), for being at a corner or in the way."""
-        corners_m = cdist(stops, self._roadmap.world.likely.reflex_vertices).min(axis=1, initial=math.inf)
-        is_at_corner = corners_m < self._team.envelope.clear_radius_m + CORNER_M
-        return np.asarray(CORNER_COST * is_at_corner + DOOR_COST * find_in_the_way(self._roadmap, stops))
-
-    @cached_property
-    def _blocking_costs(self) -> Floats:
-        """:meth:`_price_blocking` for the stops that are spread over the floor."""
-        return self._price_blocking(self._roadmap.graph.positions[self._placements])
-
-    def _price_nearness(self, person: Target, demand: Demand, stops: Floats) -> Floats:
-        """The cost (m,) of a new post at each of some stops (m, 2), for being beside a person."""
-        chances = (cdist(stops, demand.guesses) < BESIDE_PERSON_M).mean(axis=1)
-        is_trap = (chances > 0.5) & self._stands_with_tag(person)
-        return np.where(is_trap, math.inf, BESIDE_PERSON_COST * chances)
-
-    def _stands_with_tag(self, person: Target) -> bool:
-        """Whether a person stands and wears a tag. A nearby robot may then be unable to move.
-
-        Scans identify only persons who walk, and the range to a worn tag reads too long. So the robot's guard may have
-        to assume that the person is on any side of the robot.
-        """
-        if self._roadmap.briefing.ranging.tag is None or person.track is None:
-            return False
-        return math.hypot(*person.track.velocities.mean(axis=0)) < STANDING_M_S
-
-    def _link(self, request: PlanRequest, stops: _Stops, needed_db: float) -> Bools:
+    def _link(self, request: PlanRequest, stops: Stops, needed_db: float) -> Bools:
         """Which stops (s, s) are linked. Current links may be a little weaker, so that robots do not waver."""
         positions = stops.positions
         team = stops.of_team
@@ -363,6 +257,17 @@ class Covering:
             spots = self._roadmap.destinations.places
             self._tables = CoverTables(stops, spots, self._team.base_position, request.belief)
         return self._tables
+
+
+def _itemise(posed: _Posed, posts: Sequence[int]) -> dict[str, dict[str, float]]:
+    """Robot → name of a term → its cost, given the index of each robot's stop. The robots share the unmet needs."""
+    needs = posed.needs
+    missed = np.prod([misses[post] for misses, post in zip(posed.problem.misses, posts, strict=True)], axis=0)
+    unmet = {term: float(missed @ (needs.weights * (needs.terms == term))) for term in np.unique(needs.terms).tolist()}
+    return {
+        robot: {term: float(costs[post]) for term, costs in terms.items()} | unmet
+        for (robot, terms), post in zip(posed.terms.items(), posts, strict=True)
+    }
 
 
 def _hand_out(problem: CoverProblem, drives_s: Floats, chosen: list[int]) -> list[int]:

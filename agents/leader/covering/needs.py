@@ -1,7 +1,8 @@
 """Lists what a person needs from the robots, and how well a robot at each stop meets these *needs*.
 
 A person has three kinds of needs: a link at each spot ahead, a link at each of their possible positions, and a range to
-each of these positions. A *spot* is a sample point of the floor.
+each of these positions. Their cost terms are ``uncovered_ahead``, ``uncovered_now`` and ``unranged``. A *spot* is a
+sample point of the floor.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from itertools import compress
 from typing import Final, NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 from scipy.spatial.distance import cdist
 
 from agents.belief.links.link_margins import FAILING_DB, GOOD_DB
@@ -18,6 +20,7 @@ from agents.belief.tracking.target import Target
 from agents.core.briefing import Team
 from agents.leader.covering.tables import CoverTables
 from agents.policies.request import PlanRequest
+from agents.policies.weights import Weights
 from planning.arrays import Bools, Floats
 
 BASE: Final = 0
@@ -58,10 +61,18 @@ class Needs(NamedTuple):
     """(n,): the cost of leaving each need unmet."""
     due_s: Floats
     """(n,): the time from now at which each need can arise."""
+    terms: NDArray[np.str_]
+    """(n,): the name of each need's cost term."""
 
 
 def list_needs(
-    person: Target, demand: Demand, request: PlanRequest, tables: CoverTables, stops: Floats, team: Team
+    person: Target,
+    demand: Demand,
+    request: PlanRequest,
+    tables: CoverTables,
+    stops: Floats,
+    team: Team,
+    term_weights: Weights,
 ) -> Needs:
     """The needs of one person.
 
@@ -91,9 +102,15 @@ def list_needs(
 
     covers = np.hstack([ahead, here, ranges])
     shares = np.full(len(demand.guesses), 1.0 / len(demand.guesses))
-    weights = np.concatenate([demand.weights[kept], CONTACT_WEIGHT * shares, _weigh_ranging(person, team) * shares])
+    by_term = {
+        "uncovered_ahead": demand.weights[kept],
+        "uncovered_now": CONTACT_WEIGHT * shares,
+        "unranged": _weigh_ranging(person, team) * shares,
+    }
+    weights = np.concatenate([term_weights.weigh(term, costs) for term, costs in by_term.items()])
+    terms = np.repeat([*by_term], [len(costs) for costs in by_term.values()])
     due_s = np.append(demand.away_m[kept] / team.person_speed_m_s, np.zeros(2 * len(shares)))
-    return Needs(covers, weights * (1.0 - covers[BASE]), due_s)
+    return Needs(covers, weights * (1.0 - covers[BASE]), due_s, terms)
 
 
 def reach_routers(request: PlanRequest, stops: Floats, needed_db: Floats | float) -> Bools:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import math
 from functools import cached_property
-from typing import Final
+from typing import Final, NamedTuple
 
 import numpy as np
 from scipy.spatial.distance import cdist
@@ -21,6 +21,29 @@ from protocol.messages import Point
 
 MOST_STOPS: Final = 500
 """Approximate greatest number of stops on a floor. It sets their spacing."""
+
+
+class Stops(NamedTuple):
+    """The s stops among which k robots choose: the base station, the robots' own stops, and those of the floor."""
+
+    rows: Ints
+    """(s,): the row of each stop in the graph of stops."""
+    positions: Floats
+    """(s, 2): metres, map frame."""
+    present: range
+    """For each robot, the index of its position."""
+    previous: range
+    """For each robot, the index of its previous post."""
+
+    @property
+    def of_team(self) -> slice:
+        """The base station, and the robots' own stops."""
+        return slice(self.previous.stop)
+
+    @property
+    def of_floor(self) -> slice:
+        """The stops that are spread over the floor."""
+        return slice(self.previous.stop, None)
 
 
 def find_in_the_way(roadmap: Roadmap, places: Floats) -> Bools:

@@ -1,4 +1,4 @@
-"""Lets each robot take the move with the least sum of cost terms.
+"""Lets each robot take the move with the least weighted sum of cost terms.
 
 The robots choose one after the other, from the end of the chain to the base station. Each robot assumes the moves that
 the other robots have chosen until then. This greedy search finds no optimum, but the next plan improves on its result.
@@ -14,10 +14,11 @@ import numpy as np
 
 from agents.leader.drives.kept_links import TRIES, KeptLinks
 from agents.leader.foresight import cost_terms
-from agents.leader.foresight.cost_term import FORBIDDEN, CostTerm
+from agents.leader.foresight.cost_term import CostTerm
 from agents.leader.foresight.moves import SAME_M, RobotMoves
 from agents.leader.foresight.scene import MoveScene
 from agents.leader.foresight.uncrossing import uncross
+from agents.policies.weights import FORBIDDEN
 from planning.arrays import Bools, Floats
 from planning.readiness.moves import drive_apart
 
@@ -58,7 +59,8 @@ class _ForEachPerson(CostTerm):
 def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None) -> list[ChosenMove]:
     """The move of each robot, by its row in the lineup, given the scene of the first person.
 
-    If the leash will check this plan, pass ``leash``: a function that returns the team's present links.
+    The costs that the robots' moves have already are added to those of the built-in terms. If the leash will check
+    this plan, pass ``leash``: a function that returns the team's present links.
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """
@@ -93,7 +95,7 @@ def _choose(robot: RobotMoves, terms: Mapping[str, CostTerm]) -> None:
     """Evaluate these terms, and let the robot take its cheapest move. Other terms keep their last costs."""
     for name, term in terms.items():
         if (cost := term.cost(robot)) is not None:
-            robot.costs[name] = cost
+            robot.costs[name] = term.scene.term_weights.weigh(name, cost)
     robot.chosen = int(np.sum([*robot.costs.values()], axis=0).argmin())
 
 
@@ -139,7 +141,8 @@ def _keep_links(scene: MoveScene, terms: Mapping[str, CostTerm], leash: Callable
         is_barred = np.asarray(is_weak.reshape(len(steps), -1).any(axis=1))
         is_barred[robot.chosen] = True
         is_barred[0] = False  # it can always stay
-        robot.costs["leash"] = np.where(is_barred, FORBIDDEN, robot.costs.get("leash", 0.0))
+        is_barred |= robot.costs.get("leash", 0.0) > 0.0
+        robot.costs["leash"] = scene.term_weights.weigh("leash", FORBIDDEN * is_barred)
         _choose(robot, terms)
 
     for robot in scene.moves:

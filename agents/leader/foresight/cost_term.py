@@ -6,24 +6,22 @@ Each robot has c candidate *moves*, which are drives of a few metres. A term giv
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from typing import ClassVar, Final, Literal
+from typing import ClassVar, Literal
 
 from agents.leader.foresight.moves import RobotMoves
 from agents.leader.foresight.scene import MoveScene
 from planning.arrays import Floats
 
-FORBIDDEN: Final = 1e6
-"""The cost of a move that a robot must not make, such as a move to an occupied goal."""
-
 
 class CostTerm(ABC):
     """One concern of the planner. A term is built anew for each plan, before any robot chooses.
 
-    Costs have no unit; only their ratios count.
+    Costs have no unit; only their ratios count. A move that the robot must not make costs
+    :data:`agents.policies.weights.FORBIDDEN`. The manual's table of terms shows the first line of a term's docstring.
     """
 
     name: ClassVar[str]
-    """The name under which the recording shows the term."""
+    """The name of the term in the recording, and of the option that gives its weight."""
     scope: ClassVar[Literal["team", "person", "branch"]] = "team"
     """How many terms are built. ``team``: one term for the plan, with the data of the first person. ``person``: one
     term for each person. ``branch``: one term for each person, and only the robots that serve this person pay it."""

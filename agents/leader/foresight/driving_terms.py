@@ -10,8 +10,9 @@ import math
 import numpy as np
 
 from agents.leader.foresight.constants import FORESIGHT_COSTS
-from agents.leader.foresight.cost_term import FORBIDDEN, CostTerm
+from agents.leader.foresight.cost_term import CostTerm
 from agents.leader.foresight.moves import SAME_M, RobotMoves
+from agents.policies.weights import FORBIDDEN
 from planning.arrays import Floats
 from planning.readiness.moves import measure_crowding
 
@@ -28,7 +29,7 @@ class Driving(CostTerm):
 
     def cost(self, robot: RobotMoves) -> Floats:
         """The cost (c,) of each move, in proportion to its length."""
-        return FORESIGHT_COSTS.metre * self.scene.advantage**2 * robot.lengths_m
+        return self.scene.cost_per_m * robot.lengths_m
 
 
 class GoalChange(CostTerm):

@@ -34,11 +34,11 @@ COST_PER_S: Final = 2.0
 
 
 class FarBranch(CostTerm):
-    """The cost of the time that a left-behind spare needs to its post in the far chain.
+    """The cost of the time that a spare, once left behind, needs to meet the person from the other side of a ring.
 
         cost = COST_PER_S · (needs_s - least needs_s of all moves)
 
-    ``needs_s`` is the driving time from the goal of the move to the post.
+    ``needs_s`` is the driving time from the goal of the move to the spare's post in the far chain.
     """
 
     name = "far_branch"

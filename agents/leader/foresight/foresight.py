@@ -49,6 +49,7 @@ from agents.policies.abilities import Abilities
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
 from agents.policies.situation import PlannedPosts, Situation
+from agents.policies.weights import Weights
 from planning.environment.certain_sight import pulled_inside
 from protocol.messages import Branch, ChainReason, Plan, Point
 
@@ -60,14 +61,17 @@ FIRST_RANGE_S: Final = 1.0
 
 
 class Foresight:
-    """Plans the next moves of a team on one site. Every result depends only on the arguments of the call."""
+    """Plans the next moves of a team on one site. Every result depends only on the arguments of the call.
+
+    The keyword arguments are the weights of cost terms (:mod:`agents.leader.foresight.options`).
+    """
 
     abilities: Final = Abilities(crews=True, fleets=True, batteries=True, is_steady=True, pursues_s=SEARCH.pursued_s)
 
-    def __init__(self, site: Site) -> None:
+    def __init__(self, site: Site, /, **weights: float) -> None:
         self._roadmap = site.roadmap
         self._team = site.roadmap.team
-        self._scenes = SceneMaker(site)
+        self._scenes = SceneMaker(site, Weights(site, weights))
 
     def plan(self, situation: Situation) -> PlannedPosts:
         """The next goal of each robot, the tree that the robots make there, and the costs of their moves."""

@@ -49,12 +49,18 @@ class BrokenLinks(CostTerm):
         scene = self.scene
         step_s = self.scene.model.step_s
         network = self.scene.network
+        if not (weight := scene.term_weights[self.name]):
+            return np.zeros(len(robot.goals))
+
         so_far = np.sum([cost for name, cost in robot.costs.items() if name != self.name], axis=0)
         cut_off = step_s * (scene.urgency.broken if scene.insists else FORESIGHT_COSTS.parted_at_first)
         others = scene.tracks(scene.others(robot))
         models = (network.links.tables, self._target_links.tables)
-        total = price_breaks(so_far, robot.tracks, others, self._paths, self._broken, cut_off, *models)
-        return np.asarray(total - so_far)
+
+        # The sums may stop only where the weighted cost rules a move out. The caller applies the weight again.
+        broken = weight * self._broken
+        total = price_breaks(so_far, robot.tracks, others, self._paths, broken, weight * cut_off, *models)
+        return np.asarray((total - so_far) / weight)
 
 
 class Rejoining(CostTerm):

@@ -91,7 +91,7 @@ class RobotMoves:
     chosen: int
     """The index of the chosen move. At first it is the move that ends nearest to the robot's previous goal."""
     costs: dict[str, Floats] = field(default_factory=dict)
-    """Name of a cost term → its cost of each move, (c,)."""
+    """Name of a cost term → its weighted cost of each move, (c,)."""
 
 
 class Stops(NamedTuple):

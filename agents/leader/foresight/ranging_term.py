@@ -18,12 +18,12 @@ walk."""
 
 
 class RangingPost(CostTerm):
-    """The cost of a robot's distance from its ranging post (:mod:`agents.leader.foresight.ranging_posts`).
+    """The cost of a robot's distance from its post for ranging a person who stands.
 
         cost = COST_PER_M · (left_m - least left_m of all moves)
 
     ``left_m`` is the distance from the goal of the move to the post: by the shortest path, or along the team's links if
-    that is longer.
+    that is longer. :mod:`agents.leader.foresight.ranging_posts` chooses the posts.
     """
 
     name = "ranging_post"

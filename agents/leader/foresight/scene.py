@@ -20,6 +20,7 @@ from agents.leader.foresight.constants import FORESIGHT_COSTS, PRESSED, RELAXED,
 from agents.leader.foresight.moves import Lineup, MoveModel, RobotMoves
 from agents.leader.foresight.network import StopNetwork
 from agents.leader.foresight.outlook import Outlook
+from agents.policies.weights import Weights
 from planning.arrays import Bools, Floats, Ints
 from planning.paths.geodesic import NO_WAY_M
 from planning.radio.radio_model import RadioModel
@@ -50,6 +51,7 @@ class MoveScene:
     """
 
     model: MoveModel
+    term_weights: Weights
     team: Lineup
     moves: Sequence[RobotMoves]
     """The moves of each robot, by its row in ``team``."""
@@ -107,6 +109,11 @@ class MoveScene:
         return float(np.clip(self.model.speed_m_s / self.target_speed_m_s, 1.0, FORESIGHT_COSTS.at_leisure))
 
     @cached_property
+    def cost_per_m(self) -> float:
+        """The unweighted cost of a metre of driving."""
+        return FORESIGHT_COSTS.metre * self.advantage**2
+
+    @cached_property
     def leisure(self) -> float:
         """The robots' advantage in speed, scaled from 0 to 1."""
         return (self.advantage - 1.0) / (FORESIGHT_COSTS.at_leisure - 1.0)
@@ -133,8 +140,13 @@ class MoveScene:
         if self.target.reports_pose and not self.is_aim_person:
             return True
         if self.ranging.tag is None:
-            return self.ranging_posts is not None
+            return self.has_ranging_posts
         return self.target.standing is not None and self.is_aim_person
+
+    @property
+    def has_ranging_posts(self) -> bool:
+        """Whether robots drive to posts from which they range the person."""
+        return self.ranging_posts is not None and self.term_weights["ranging_post"] > 0.0
 
     @property
     def standing_chain(self) -> Ints:

@@ -26,6 +26,7 @@ from agents.leader.foresight.scene import MoveScene, RangingPosts
 from agents.policies.request import PlanRequest
 from agents.policies.site import Site
 from agents.policies.situation import Situation
+from agents.policies.weights import Weights
 from planning.arrays import Bools
 from planning.environment import Environment
 from planning.environment.certain_sight import pulled_inside
@@ -55,12 +56,13 @@ class Expected(NamedTuple):
 class SceneMaker:
     """Builds the scenes in which the robots choose their moves, and caches the tables of one site."""
 
-    def __init__(self, site: Site) -> None:
+    def __init__(self, site: Site, weights: Weights) -> None:
         briefing = site.roadmap.briefing
         self._team = briefing.team
         self._radio = briefing.radio
         self._ranging = briefing.ranging
         self._roadmap = site.roadmap
+        self._weights = weights
         self.model = MoveModel(
             site.roadmap.graph,
             site.base,
@@ -98,6 +100,7 @@ class SceneMaker:
         routers = () if situation.previous is None else situation.previous.routers
         return MoveScene(
             model=self.model,
+            term_weights=self._weights,
             team=team,
             moves=moves,
             network=person.network,
@@ -140,9 +143,15 @@ class SceneMaker:
         request = situation.plan_request
         relays = [scenes[0].team.names[row] for one in scenes for row in one.relays]
         has_leash = request.links.radio is not None and self._team.base not in request.unheard
-        chosen = choose_moves(scenes[0], partial(KeptLinks, self._roadmap, request, relays) if has_leash else None)
+        leash = partial(KeptLinks, self._roadmap, request, relays) if has_leash else None
+
+        first = scenes[0]
+        for name, robot in zip(situation.robots, first.moves, strict=True):
+            robot.costs |= self._weights.price_users_terms(robot.goals, name, situation, first.cost_per_m)
+        chosen = choose_moves(first, leash)
         for scene in scenes:
-            chosen = aim_at_posts(scene, chosen)
+            if scene.has_ranging_posts:
+                chosen = aim_at_posts(scene, chosen)
         return dict(zip(situation.robots, chosen, strict=True))
 
     def forecast(self, target: Target, hideout: Point | None = None) -> PathForecast:

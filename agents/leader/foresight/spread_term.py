@@ -52,7 +52,7 @@ _GRID: Final[Floats] = np.array([(x, y) for x in _STEPS_M for y in _STEPS_M if n
 
 
 class RangingSpread(CostTerm):
-    """The cost of the area that the feasible set would have after the move.
+    """The cost of the area in which a person with a tag could be, by the ranges after the move.
 
         area_m2 = GRID_SPACING_M² / GUESSES · Σ_points weight · Π_radios P(the radio does not exclude the point)
         cost = COST_PER_M2 · (area_m2 - least area_m2 of all moves)

@@ -10,9 +10,10 @@ from typing import Final
 import numpy as np
 
 from agents.leader.foresight.constants import FORESIGHT_COSTS
-from agents.leader.foresight.cost_term import FORBIDDEN, CostTerm
+from agents.leader.foresight.cost_term import CostTerm
 from agents.leader.foresight.moves import RobotMoves
 from agents.leader.foresight.scene import MoveScene
+from agents.policies.weights import FORBIDDEN
 from planning.arrays import Bools, Floats
 from planning.segments import find_clear
 from planning.world.doorways import find_doors

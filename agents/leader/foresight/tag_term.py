@@ -7,7 +7,7 @@ from typing import Final
 import numpy as np
 from scipy.spatial.distance import cdist
 
-from agents.leader.covering.covering import BESIDE_PERSON_M
+from agents.leader.covering.costs import BESIDE_PERSON_M
 from agents.leader.foresight.cost_term import CostTerm
 from agents.leader.foresight.moves import RobotMoves
 from planning.arrays import Floats

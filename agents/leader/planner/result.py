@@ -55,7 +55,7 @@ class PlanResult:
     """Whether the plan covers only the next seconds. Such a plan cannot wait for the usual pause between two changes of
     the tree of links."""
     costs: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
-    """Robot → name of each cost term → its cost of the chosen move; empty if the policy names no costs."""
+    """Robot → name of each cost term → its cost of the chosen goal; empty if the planner names no costs."""
     in_sight_s: float = 0.0
     """Time for which the last relay, standing at its start position, is sure to keep seeing the person; at most a
     minute."""

@@ -47,6 +47,7 @@ from agents.policies.robot_modes import Mode
 from agents.policies.site import Site
 from agents.policies.situation import Situation
 from agents.policies.team_state import Planner
+from agents.policies.weights import Weights
 from planning.arrays import Floats
 from planning.paths.reach_in_sight import time_in_sight
 from planning.world.zones import zone_at
@@ -166,7 +167,6 @@ class TeamPlanner:
 
     def __init__(self, roadmap: Roadmap) -> None:
         self.roadmap = roadmap
-        self._covering = Covering(roadmap)
         self.door_check = DoorCheck(roadmap)
         self._team = roadmap.team
 
@@ -182,6 +182,11 @@ class TeamPlanner:
         if not self._team.all_announce:
             _ = self.roadmap.search_maps  # built now, so that the plan after a person is lost does not come late
         return policy
+
+    @cached_property
+    def _covering(self) -> Covering:
+        """The planner of posts. Only the default policy has posts, so the policy's options are weights."""
+        return Covering(self.roadmap, Weights(self.site, policy_of(self.roadmap.briefing.planning).options))
 
     def prepare(self) -> None:
         """Build or load all that planning needs."""
@@ -219,7 +224,7 @@ class TeamPlanner:
             keeps_relays = request.has_contact or not is_long_missed(roadmap, request)
             posts = plan_search(stops, situation, keeps_relays=keeps_relays)
         elif choice.planner is Planner.POSTS:
-            posts, covered = self._covering.plan(stops, situation.robots)
+            posts, covered = self._covering.plan(stops, situation)
             memory = replace(memory, of_posts=posts.memory)
         else:
             posts = ask_policy(self.policy, self.site, situation, moves_kept_goals=roadmap.runs("swap"))

@@ -330,7 +330,8 @@ class RerunRecorder:
                     self._gather(now_ns, "in_sight_s", scalar_columns, [record.in_sight_s])
                 for robot, terms in record.costs.items():
                     for term, cost in terms.items():
-                        self._gather(now_ns, f"{MOVE_COSTS}/{robot}/{term}", scalar_columns, [cost])
+                        entity = f"{MOVE_COSTS}/{robot}/{rr.escape_entity_path_part(term)}"
+                        self._gather(now_ns, entity, scalar_columns, [cost])
             case Told(body=MapCorrections() as found) if self._plan is not None and found.revision > self._revision:
                 self._revision = found.revision
                 self._draw_revision(self._plan, found)

@@ -10,7 +10,7 @@ from pathlib import Path
 from msgspec import json
 
 from agents.core.plug_ins import FORESIGHT, TRACK, DriverChoice, EstimatorChoice, PolicyChoice, UnfitPlugIn
-from agents.core.user_tracebacks import FailedPolicy, PolicyEnded, locate
+from agents.core.user_tracebacks import FailedPolicy, FailedTerm, PolicyEnded, locate
 from agents.estimators.loading import check_estimator
 from agents.hardware.loading import (
     BUILT_IN,
@@ -27,6 +27,7 @@ from agents.hardware.loading import (
     range_targets,
 )
 from agents.hardware.zenoh_driver import AGENT_PORT
+from agents.leader.foresight.options import check_weights
 from agents.mission import Mission
 from agents.policies.checked_posts import UnfitPosts
 from agents.policies.loading import check_policy, stated_abilities
@@ -146,20 +147,20 @@ def _ranges_a_person(file: Path, scenario: Scenario, peer: str, targets: Collect
 
 
 def checked_policy(file: Path, scenario: Scenario) -> PolicyChoice | None:
-    """Return the checked policy of a scenario; None for Sightline's own policy.
+    """Return the checked policy of a scenario; None for the default policy without options.
 
     Raises:
-        ScenarioFault: the class cannot be loaded, or is not a policy.
+        ScenarioFault: the class cannot be loaded, is not a policy, or does not fit its options.
     """
     named = scenario.planning.policy
     options = json.decode(json.encode(scenario.planning.options))  # as a peer's process will read them
-    if named == FORESIGHT:
-        if options:
-            raise ScenarioFault(f"{file}: planning.policy '{named}' takes no options; name your policy, or remove them")
+    if named == FORESIGHT and not options:
         return None
 
     choice = PolicyChoice(policy=named, options=options, folder=str(file.parent.absolute()))
     try:
+        if named == FORESIGHT:
+            check_weights(scenario.planning.options)
         abilities = stated_abilities(check_policy(choice))
     except UnfitPlugIn as problem:
         raise ScenarioFault(f"{file}: planning.policy '{named}' {problem}") from problem
@@ -225,7 +226,7 @@ def check_real_time(scenario: Scenario, place: str = "") -> None:
 
 @contextmanager
 def blaming_policy(mission: Mission) -> Iterator[None]:
-    """Report in one sentence any error that a mission's policy raises during its construction or its first plan.
+    """Report in one sentence any error that a mission's policy or term raises in its construction or its first plan.
 
     Raises:
         ScenarioFault: the block has raised an exception, and the mission names a policy.
@@ -235,8 +236,10 @@ def blaming_policy(mission: Mission) -> Iterator[None]:
     except Exception as problem:
         if mission.policy is None:
             raise
-        if isinstance(problem, PolicyEnded):
+        if isinstance(problem, PolicyEnded | FailedTerm):
             raise ScenarioFault(f"the first plan failed: {problem}") from problem
+        if mission.policy.policy == FORESIGHT:  # no term has failed, so the user's code is not to blame
+            raise
         if isinstance(problem, UnfitPosts):  # its text already names the policy and the remedy
             raise ScenarioFault(f"{locate(check_policy(mission.policy), problem)}: {problem}") from problem
         cause = (problem.__cause__ if isinstance(problem, FailedPolicy) else None) or problem

@@ -48,7 +48,9 @@ class Planning(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=
     """The policy that positions the robots: ``"foresight"``, ``"convoy"``, ``"thesis"``, ``"still"`` or
     ``"package.module:Class"`` (docs/reference/policies.md)."""
     options: dict[str, Any] = {}
-    """The options of the policy: the further arguments of its class (docs/guides/train.md)."""
+    """The options of the policy. For ``"foresight"``, they give a weight to each named cost term, and may add your own,
+    as in ``{ driving = 2, "near_walls:NearWalls" = 30 }`` (docs/reference/policies.md#weights-and-terms). For your own
+    policy, they are the further arguments of its class."""
     without: tuple[str, ...] | str = ()
     """The planners that are switched off, so that they do not overrule the policy: ``"all"``, or a list of any of
     ``"ladder"``, ``"mender"``, ``"search"``, ``"posts"``, ``"swap"``, ``"escort"``, ``"door"``, ``"return"`` and
@@ -89,6 +91,13 @@ def find_planning_fault(planning: Planning) -> str:
             return (
                 f"planning.{key} is '{value}' and planning.policy is '{planning.policy}', which ignores it; "
                 f"remove {key}, or policy"
+            )
+    for key in ("placements", "search", "topology"):
+        value = getattr(planning, key)
+        if planning.policy == FORESIGHT and planning.options and value != getattr(Planning(), key):
+            return (
+                f"planning.{key} is '{value}', so the thesis' methods plan, and they have no weights; remove {key}, or "
+                "the options of the policy"
             )
     if planning.spacing_m is not None and planning.placements == "cells":
         return "planning.spacing_m is given and planning.placements is 'cells'; only points are on a grid, remove one"

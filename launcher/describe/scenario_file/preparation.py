@@ -18,10 +18,11 @@ from msgspec import structs
 from agents.belief.locating.warm_up import rehearse
 from agents.belief.tracking.target import Target
 from agents.core.mission_seed import seeded
-from agents.core.plug_ins import DriverChoice, PolicyChoice, is_users
+from agents.core.plug_ins import DriverChoice, PolicyChoice
 from agents.core.user_tracebacks import PolicyEnded
 from agents.core.wheel_limits import BUILT_IN_LIMITS
 from agents.hardware.loading import load, takes_only_paths
+from agents.leader.foresight.options import describe_unused
 from agents.mission import (
     Accompanying,
     Behaviour,
@@ -42,7 +43,7 @@ from agents.mission import (
 from agents.peer.composition import Casting
 from agents.peer.planners import roadmap_for
 from agents.policies import constants
-from agents.policies.loading import DEFAULT, policy_of
+from agents.policies.loading import is_default
 from agents.policies.onset import Onset
 from agents.policies.request import PlanRequest
 from agents.policies.roadmap import Roadmap
@@ -214,7 +215,7 @@ def _prepare(
         raise ScenarioFault(f"{file}: planning.spacing_m: {problem}") from problem
 
     awaits_policy = has_users_policy(mission) and not asks_policy and mission.motion != "stages"
-    cannot_refuse = casting.roadmap.has_default_policy and mission.motion != "stages"
+    cannot_refuse = casting.roadmap.has_default_policy and not has_users_policy(mission) and mission.motion != "stages"
     with blaming_policy(mission):
         failure = "" if awaits_policy or (only_checks and cannot_refuse) else rehearse_planning(mission, casting)
     if failure:
@@ -225,6 +226,7 @@ def _prepare(
     warnings += (
         *check_openings(ground, truth, casting.scenery.things),
         *check_storeys(scenario, casting.roadmap),
+        *describe_unused(casting.roadmap),
         *_check_pace(scenario),
         *_check_speeds(scenario),
         *check_go2(scenario, drivers),
@@ -266,7 +268,7 @@ def kernel_parts(mission: Mission, floor: Environment | None = None) -> list[str
     return parts_for(
         mission.placements,
         announces=not mission.is_ranged,
-        own_policy=policy_of(brief(mission).planning).policy == DEFAULT,
+        own_policy=is_default(brief(mission).planning),
         scans=mission.scanner or bool(mission.drivers),
         crew=bool(mission.crew),
         stages=mission.motion == "stages",
@@ -284,8 +286,8 @@ def _check_faults(file: Path, scenario: Scenario, mission: Mission) -> None:
 
 
 def has_users_policy(mission: Mission) -> bool:
-    """Whether the mission's policy is a user's class."""
-    return mission.policy is not None and is_users(mission.policy.policy)
+    """Whether the mission's policy is a user's class, or has a user's cost term."""
+    return mission.policy is not None and bool(mission.policy.users_classes)
 
 
 def rehearse_policy(ready: Preparation) -> None:

@@ -46,6 +46,7 @@ from launcher.review.judging.figures.report_lateness import LatenessFigures, mea
 from launcher.review.judging.figures.report_orders import GivenOrder, list_orders
 from launcher.review.judging.figures.report_person import ArrivedMessage, WaitingFigures, list_messages, measure_waiting
 from launcher.review.judging.figures.report_trees import SettledProposal, settled_proposals
+from launcher.review.judging.figures.report_weights import WeightFigures, measure_weights
 from launcher.review.judging.figures.setbacks import Setback, find_setbacks
 from launcher.review.judging.locating.report_estimate import EstimateFigures, failures_of, measure_estimates
 from launcher.review.judging.locating.report_locating import LocatingFigures, measure_locating
@@ -274,6 +275,8 @@ class Metrics(msgspec.Struct, frozen=True, kw_only=True):
     task_sources: dict[str, float] = {}
     """Each ``source`` of tasks, such as ``"policy"`` → its share, from 0 to 1, of the time in which robots had a task.
     Empty if the robots drove in stages."""
+    weights: WeightFigures | None = None
+    """The weights and terms of the default policy, and on which share of the tasks they acted; None without any."""
     orders: tuple[GivenOrder, ...] = ()
     faults: tuple[TimedFault, ...] = ()
     role_faults: tuple[RoleFault, ...] = ()
@@ -427,7 +430,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         total_distance_m=driven_m,
         agent_distance_m=walked_m,
         driven_per_agent_metre=driven_m / walked_m if walked_m else None,
-        planning=_planning_times([planned.planning_s for planned in trace.planned]),
+        planning=_planning_times([planned.planning_s for _, planned in trace.planned]),
         lateness=measure_lateness(trace),
         real_time_factor=trace.real_time_factor,
         decisions=len(deployments),
@@ -534,6 +537,7 @@ def measure(trace: MissionTrace, environment: Environment) -> Metrics:
         driving=measure_driving(trace, environment.rooms),
         without=trace.without,
         task_sources=measure_task_sources(trace),
+        weights=measure_weights(trace),
         robot_agents=trace.naming.robots,
         real_robot_agents=tuple(name for name, one in trace.persons.items() if one.is_real_robot),
     )
@@ -623,7 +627,7 @@ def _certified(trace: MissionTrace) -> CertifiedShares | None:
 def _agent_certain(trace: MissionTrace) -> float | None:
     if not trace.planned or trace.steered:
         return None
-    return float(np.mean([planned.in_sight_s >= trace.planning_period_s for planned in trace.planned]))
+    return float(np.mean([planned.in_sight_s >= trace.planning_period_s for _, planned in trace.planned]))
 
 
 def _planning_times(planning_s: Sequence[float]) -> PlanningTimes | None:

@@ -44,7 +44,7 @@ class KeptRecords:
         self.obeyed = PackedList[tuple[float, str, Obeyed]]()
         self.measured = PackedList[tuple[float, str, Measured]]()
         self.stepped = PackedList[tuple[float, str, Stepped]]()
-        self.planned = PackedList[Planned]()
+        self.planned = PackedList[tuple[float, Planned]]()
         self.told_estimates = PackedList[tuple[float, EstimateReport]]()
         self.alarms = PackedList[tuple[float, AlarmReport]]()
         self.coverages = PackedList[tuple[float, CoverageReport]]()
@@ -79,7 +79,7 @@ class KeptRecords:
             case Stepped():
                 self.stepped.append((time_s, peer, record))
             case Planned():
-                self.planned.append(record)
+                self.planned.append((time_s, record))
             case Told(body=EstimateReport() as estimate):
                 self.told_estimates.append((time_s, estimate))
             case Told(body=AlarmReport() as report) if report.alarms:

@@ -14,7 +14,7 @@ from msgspec import structs
 from numpy.typing import ArrayLike
 
 from agents.core.naming import Naming
-from agents.core.plug_ins import TRACK
+from agents.core.plug_ins import FORESIGHT, TRACK
 from agents.core.records import (
     AnyRecord,
     Bump,
@@ -208,8 +208,8 @@ class MissionTrace:
     trails: tuple[Trail, ...]
     """One trail for each peer on the roster, in roster order."""
     decisions: tuple[tuple[float, Decision], ...]
-    planned: Sequence[Planned]
-    """All planning jobs."""
+    planned: Sequence[tuple[float, Planned]]
+    """All planning jobs, with the times at which they ended."""
     motions: tuple[tuple[float, Ordered], ...]
     """The ordered motions in stages; empty if robots steer themselves."""
     trees: tuple[tuple[float, str, TopologyChange], ...]
@@ -279,6 +279,8 @@ class MissionTrace:
     """Whether the persons wore tags. The error of a tag's ranges has no strict bound."""
     estimator: str = field(default=TRACK, kw_only=True)
     """The name of the estimator by which the team planned."""
+    weights: Mapping[str, float] = field(default_factory=dict, kw_only=True)
+    """The options of the default policy: the name of a cost term → its weight."""
     rules: int = RULES
     """The edition of the rules that held when the mission ran (:attr:`agents.mission.Mission.rules`)."""
     channel_uses: tuple[tuple[float, ChannelUse], ...] = ()
@@ -443,6 +445,7 @@ class MissionTrace:
             rules=mission.rules,
             without=mission.without,
             zones=mission.zones,
+            weights=mission.policy.options if mission.policy and mission.policy.policy == FORESIGHT else {},
             redundancy=mission.redundancy,
             true_floor=true_floor,
             scenery=scenery,

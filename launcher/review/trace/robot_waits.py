@@ -70,7 +70,7 @@ class DrivingFigures(msgspec.Struct, frozen=True, kw_only=True):
     """The longest wait of one robot for another; None if no robot stood for a teammate."""
 
 
-class _Period(NamedTuple):
+class Period(NamedTuple):
     """One control period of one robot."""
 
     robot: str
@@ -85,9 +85,9 @@ def measure_driving(trace: MissionTrace, rooms: Sequence[Room] = ()) -> DrivingF
     free_s = resting_s = 0.0
     waiting_s = defaultdict[str, float](float)
     slowed_s = defaultdict[str, float](float)
-    waits: list[list[_Period]] = []
+    waits: list[list[Period]] = []
     for robot in trace.steered:
-        periods = [*_periods(trace, robot)]
+        periods = [*list_periods(trace, robot)]
         waits += _waits_for_teammates(periods, trace.space)
         for _, from_s, until_s, _, driving in periods:
             if cause := hold_up_of(driving):
@@ -119,7 +119,7 @@ def measure_task_sources(trace: MissionTrace) -> dict[str, float]:
     """
     times_s = defaultdict[str, float](float)
     for robot in trace.steered:
-        for period in _periods(trace, robot):
+        for period in list_periods(trace, robot):
             if period.driving.source:
                 times_s[period.driving.source] += period.until_s - period.from_s
 
@@ -130,8 +130,8 @@ def main_hold_up(
     trace: MissionTrace, robot: str, from_s: float, until_s: float, rooms: Sequence[Room] = ()
 ) -> RobotWait | None:
     """Return the cause that held up a robot longest between two mission times, with its total time, or None."""
-    causes = defaultdict[tuple[str, str | None, bool], list[_Period]](list)
-    for period in _periods(trace, robot, from_s, until_s):
+    causes = defaultdict[tuple[str, str | None, bool], list[Period]](list)
+    for period in list_periods(trace, robot, from_s, until_s):
         if cause := hold_up_of(period.driving):
             causes[cause, period.driving.waits_for, is_standing(period.driving)].append(period)
     periods = max(causes.values(), key=_total_s, default=[])
@@ -160,9 +160,9 @@ def _name_cause(cause: str, naming: Naming) -> str:
     return repr(cause) if words is None else words.many or words.one
 
 
-def _periods(
+def list_periods(
     trace: MissionTrace, robot: str, from_s: float = -math.inf, before_s: float = math.inf
-) -> Iterator[_Period]:
+) -> Iterator[Period]:
     """Yield the control periods that begin between two times, from the robot's first task on.
 
     A record that is not soon followed by another record counts as one period.
@@ -176,13 +176,13 @@ def _periods(
         due_s = time_s + 1.0 / trace.control_hz
         until_s = next_s if next_s <= due_s + SILENT_S else due_s
         if track.driving is not None and time_s < trace.duration_s:
-            yield _Period(robot, time_s, min(until_s, trace.duration_s), track.position, track.driving)
+            yield Period(robot, time_s, min(until_s, trace.duration_s), track.position, track.driving)
 
 
-def _waits_for_teammates(periods: Sequence[_Period], space: Space) -> list[list[_Period]]:
+def _waits_for_teammates(periods: Sequence[Period], space: Space) -> list[list[Period]]:
     """Return the periods in which a robot stood for a teammate, grouped into waits."""
-    waits: list[list[_Period]] = []
-    latest: dict[str | None, list[_Period]] = {}
+    waits: list[list[Period]] = []
+    latest: dict[str | None, list[Period]] = {}
     for period in periods:
         if hold_up_of(period.driving) == "teammate" and is_standing(period.driving):
             wait = latest.get(period.driving.waits_for)
@@ -197,7 +197,7 @@ def _waits_for_teammates(periods: Sequence[_Period], space: Space) -> list[list[
     return waits
 
 
-def _as_wait(periods: Sequence[_Period], lasted_s: float, rooms: Sequence[Room]) -> RobotWait:
+def _as_wait(periods: Sequence[Period], lasted_s: float, rooms: Sequence[Room]) -> RobotWait:
     middle = periods[len(periods) // 2]
     room = room_at(rooms, middle.position)
     space = space_of(rooms)
@@ -212,11 +212,11 @@ def _as_wait(periods: Sequence[_Period], lasted_s: float, rooms: Sequence[Room])
     )
 
 
-def _span_s(periods: Sequence[_Period]) -> float:
+def _span_s(periods: Sequence[Period]) -> float:
     return periods[-1].until_s - periods[0].from_s
 
 
-def _total_s(periods: Sequence[_Period]) -> float:
+def _total_s(periods: Sequence[Period]) -> float:
     return sum(period.until_s - period.from_s for period in periods)
 
 

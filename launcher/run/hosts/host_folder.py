@@ -89,18 +89,16 @@ def write_host_folders(
 
 
 def packages_to_install(mission: Mission, names: Sequence[str]) -> Sequence[str]:
-    """Return the installed packages that provide the policy, the estimator, or these peers' drivers and sensors.
+    """Return the installed packages that provide policy, terms, estimator, or these peers' drivers and sensors.
 
     A host's folder does not contain them.
     """
-    from agents.policies.loading import SOCKET  # a router's host loads no planner
-
     choices = [mission.drivers[name] for name in names if name in mission.drivers]
     named = [(choice.folder, choice.driver) for choice in choices if choice.driver not in BUILT_IN]
     sensors = [choice for name in names for choice in mission.sensors.get(name, {}).values()]
     named += [(choice.folder, choice.driver) for choice in sensors if choice.driver not in BUILT_IN_SENSORS]
-    if mission.policy is not None and mission.policy.policy not in SOCKET.built_in and not are_routers(mission, names):
-        named.append((mission.policy.folder, mission.policy.policy))
+    if mission.policy is not None and not are_routers(mission, names):
+        named += [(mission.policy.folder, plug_in) for plug_in in mission.policy.users_classes]
     if mission.estimator is not None and ":" in mission.estimator.estimator and not are_routers(mission, names):
         named.append((mission.estimator.folder, mission.estimator.estimator))
     return sorted({installed_package(Path(folder), plug_in.partition(":")[0]) for folder, plug_in in named} - {""})

@@ -6,6 +6,7 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import permutations, product
+from statistics import fmean
 from typing import Final, NamedTuple
 
 from agents.core.plug_ins import TRACK
@@ -127,7 +128,7 @@ class Comparison:
                 yield Row(label, cells, is_detail=True)
 
     def describe_scope(self) -> Iterator[str]:
-        """Sentences that say on which floors and missions the figures rest."""
+        """Sentences that say on which floors, missions and tasks the figures rest."""
         floors = distinct(self.outcomes, "map")
         means = [self.mean(method, figure) for method, figure in product(self.methods, self.figures)]
         if any(mean is not None and mean.number >= FEWEST for mean in means):
@@ -139,6 +140,14 @@ class Comparison:
         for method, own in self.methods.items():
             if (own_floors := distinct(own, "map")) != floors:
                 yield f"{method} ran only on {_name_floors(own_floors)}."
+
+        if self.figures == STEERING and (weighted := [*self._list_weighted_shares()]):
+            yield f"The weights acted on this share of the tasks: {', '.join(weighted)}."
+
+    def _list_weighted_shares(self) -> Iterator[str]:
+        for method, missions in self.methods.items():
+            if shares := [mission.weighted_share for mission in missions if mission.weighted_share is not None]:
+                yield f"{100.0 * fmean(shares):.0f} % with {method}"
 
         for figure in self.figures:
             counts = [(len(figure.read_all(own)), len(own)) for own in self.methods.values()]

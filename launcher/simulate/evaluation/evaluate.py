@@ -7,6 +7,7 @@ from itertools import chain, groupby, product, repeat
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from agents.leader.foresight.options import describe_unused
 from launcher.review.judging.locating.floor_rooms import FloorRooms
 from launcher.simulate.evaluation.methods import label_estimator
 from launcher.simulate.evaluation.mission_state import list_plug_ins
@@ -73,6 +74,15 @@ class Batch:
         for cell in self._cells.values():  # two names of a policy may give the same label
             for seed in settings.seeds(cell.floor):
                 self._sort(cell, seed)
+
+    def describe_unused_weights(self) -> list[str]:
+        """A sentence for each floor and team whose planner does not use a given weight."""
+        sentences = (
+            f"{cell.floor.name}: {sentence}"
+            for cell in self._cells.values()
+            for sentence in describe_unused(cell.preparation.casting.roadmap)
+        )
+        return [*dict.fromkeys(sentences)]
 
     def run(self, file: OutcomeFile, machines: Machines = THIS_MACHINE) -> Iterator[Outcome]:
         """Run the missing missions. Write each outcome to the file, and then yield it.

@@ -19,6 +19,11 @@ LONGEST_VALUE: Final = 40
 """Greatest number of characters of a scenario's value that a label shows in full."""
 
 
+def is_option_name(text: str) -> bool:
+    """Whether a text can name an option: as an argument, or as ``module:Class`` of a cost term."""
+    return text.isidentifier() or re.fullmatch(r"[\w./-]+:\w+", text) is not None
+
+
 def split_options(text: str) -> tuple[str, dict[str, str]]:
     """A method without its options, and the text of each option's value. ``+alone`` may follow the name or any value.
 
@@ -32,8 +37,9 @@ def split_options(text: str) -> tuple[str, dict[str, str]]:
     options = {}
     for pair in pairs:
         name, _, value = pair.removesuffix(ALONE).partition("=")
-        if not (name.isidentifier() and value):
-            raise ScenarioFault(f"'{text}' has the option '{pair}'; write each option as #name=value")
+        if not (is_option_name(name) and value):
+            form = f"a term with its weight, as #{name}=1" if ":" in name else "each option as #name=value"
+            raise ScenarioFault(f"'{text}' has the option '{pair}'; write {form}")
         options[name] = value
     return method, options
 

@@ -10,6 +10,7 @@ from msgspec import structs
 from agents.core.optional_planners import OPTIONAL_PLANNERS
 from agents.core.plug_ins import FORESIGHT, TRACK, EstimatorChoice, PolicyChoice, UnfitPlugIn, is_users, takes_option
 from agents.estimators.loading import check_estimator, load_estimator
+from agents.leader.foresight.options import check_weights, is_weight_name
 from agents.policies.loading import check_policy, load_policy, stated_abilities
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.axes import World, read_policy
@@ -34,8 +35,6 @@ def check_policies(floor: Floor, policies: Sequence[str], world: World = "whole"
     for policy in policies:
         name, is_alone = read_policy(policy)
         choice = choose_policy(floor, policy)
-        if name == FORESIGHT and choice.options:
-            raise ScenarioFault(f"--policies '{policy}' has options, and {FORESIGHT} takes none; remove them")
         if world == "fast" and name in (FORESIGHT, "thesis"):
             raise ScenarioFault(
                 f"--policies '{policy}' needs the leader's request and the person's forecast ways, which the fast "
@@ -43,7 +42,9 @@ def check_policies(floor: Floor, policies: Sequence[str], world: World = "whole"
             )
 
         try:
-            plans_for_crews = name == FORESIGHT or stated_abilities(check_policy(choice)).crews
+            if name == FORESIGHT:
+                check_weights(choice.options)
+            plans_for_crews = stated_abilities(check_policy(choice)).crews
         except UnfitPlugIn as problem:
             raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
 
@@ -87,8 +88,11 @@ def takes_policy_option(floor: Floor, policy: str, option: str) -> bool:
         ScenarioFault: the policy cannot be loaded.
     """
     choice = choose_policy(floor, policy)
+    if choice.policy == FORESIGHT:
+        return is_weight_name(option)
+
     try:
-        return choice.policy != FORESIGHT and takes_option(load_policy(choice), option)
+        return takes_option(load_policy(choice), option)
     except UnfitPlugIn as problem:
         raise ScenarioFault(f"--policies '{policy}' {problem}") from problem
 
@@ -137,14 +141,15 @@ def label_estimator(floor: Floor, estimator: str) -> str:
 
 
 def digest_methods(floors: Sequence[Floor], policies: Sequence[str], estimators: Sequence[str]) -> dict[str, str]:
-    """Return a digest of the source of each of the user's policies and estimators, by the name of its class.
+    """Return a digest of the source of each of the user's policies, terms and estimators, by the name of its class.
 
     Raises:
         ScenarioFault: a name stands for different code on two floors.
     """
     found: dict[str, tuple[str, Floor]] = {}
     for floor in floors:
-        names = [*(read_policy(one)[0] for one in policies), *(split_options(one)[0] for one in estimators)]
+        names = [name for policy in policies for name in choose_policy(floor, policy).users_classes]
+        names += [split_options(estimator)[0] for estimator in estimators]
         for name in filter(is_users, names):
             source = digest_class(name, str(floor.file.parent.absolute()))
             first_source, first = found.setdefault(name, (source, floor))

@@ -87,10 +87,10 @@ def _find_plug_ins(ready: Preparation) -> dict[str, str]:
 
 
 def _find_methods(mission: Mission) -> dict[str, str]:
-    """As :func:`_find_plug_ins`, for any policy and estimator that a mission names."""
+    """As :func:`_find_plug_ins`, for the policy, the terms and the estimator that a mission names."""
     folders = {}
     if mission.policy is not None:
-        folders[mission.policy.policy] = mission.policy.folder
+        folders |= dict.fromkeys(mission.policy.users_classes, mission.policy.folder)
     if mission.estimator is not None:
         folders[mission.estimator.estimator] = mission.estimator.folder
     return folders

@@ -265,6 +265,7 @@ class Cell:
             role_faults=metrics.role_faults,
             locating=metrics.locating,
             policy_share=metrics.task_sources.get("policy", 0.0) if metrics.task_sources else None,
+            weighted_share=None if metrics.weights is None else metrics.weights.share,
             hold_up_s=0.0 if metrics.longest_hold_up is None else metrics.longest_hold_up.lasted_s,
         )
 

@@ -102,6 +102,8 @@ class Outcome(msgspec.Struct, frozen=True, kw_only=True):
     policy_share: float | None = None
     """Share of the robots' time with a task in which that task came from the policy; None if no robot ever had a
     task."""
+    weighted_share: float | None = None
+    """Share of that time in which a weight or term of the options had acted on the task; None without any."""
     plug_ins: tuple[str, ...] = ()
     """The user's own classes that took part."""
     ranged: tuple[RangedWalk, ...] | None = None

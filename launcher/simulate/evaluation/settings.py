@@ -8,6 +8,7 @@ from functools import partial
 from typing import Final, NoReturn
 
 from agents.core.plug_ins import FORESIGHT, TRACK, is_users
+from agents.leader.foresight.options import refuse_name
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.axes import (
     AS_STATED,
@@ -181,7 +182,7 @@ class Settings:
         for method in self._given:
             if method in self.sweep.list_fixed(self._given):
                 yield f"{method} is not swept, because it sets {self.sweep.option} itself."
-            elif method in running and is_users(method):
+            elif method in running and is_users(split_options(method)[0]):
                 yield f"{method} is not swept, because it takes no option {self.sweep.option}."
 
     def list_labels(self, floors: Sequence[Floor]) -> list[str]:
@@ -228,6 +229,9 @@ def _refuse_sweep(sweep: Sweep, methods: Sequence[str]) -> NoReturn:
             f"--sweep has no method left to sweep, because {fixed[0]} sets {sweep.option} itself; remove "
             f"#{sweep.option} there"
         )
+    names = [split_options(method)[0].removesuffix(ALONE) for method in methods]
+    if FORESIGHT in names and not any(map(is_users, names)):
+        raise ScenarioFault(f"--sweep names the option {sweep.option}, but {FORESIGHT} {refuse_name(sweep.option)}")
     raise ScenarioFault(
         f"--sweep names the option {sweep.option}, and none of {', '.join(methods)} takes it; add that argument to "
         "your class, and name the class in --policies or --estimators"

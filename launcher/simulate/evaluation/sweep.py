@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.simulate.evaluation.method_options import join_options, read_value, split_options
+from launcher.simulate.evaluation.method_options import is_option_name, join_options, read_value, split_options
 
 
 @dataclass(frozen=True)
@@ -57,7 +57,7 @@ def read_sweep(text: str) -> Sweep:
     option, _, listed = text.partition("=")
     option = option.strip()
     values = tuple(dict.fromkeys(value.strip() for value in listed.split(",") if value.strip()))
-    if not (option.isidentifier() and values) or any("#" in value or " " in value for value in values):
+    if not (is_option_name(option) and values) or any("#" in value or " " in value for value in values):
         raise ScenarioFault(
             f"--sweep '{text}' is not an option with values; write it as near_m=2,4,8, without a space or # in a value"
         )

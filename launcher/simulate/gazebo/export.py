@@ -64,6 +64,8 @@ def export(file: Path, folder: Path, domain: int, announce: Callable[[str], None
         announce("In Gazebo, a person's body stays upright: a posture changes only their pace and their tag's height.")
     if ":" in scenario.planning.policy:
         announce(f"If the module of planning.policy lies beside {file}, copy it into {folder}.")
+    if mission.policy is not None and mission.policy.terms:
+        announce(f"If the modules of the terms in planning.options lie beside {file}, copy them into {folder}.")
     if ":" in scenario.ranging.estimator:
         announce(f"If the module of ranging.estimator lies beside {file}, copy it into {folder}.")
     return [*texts]

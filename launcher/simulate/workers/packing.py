@@ -75,7 +75,7 @@ class _Pickler(pickle.Pickler):
         self.kernel_parts: tuple[str, ...] = ()
 
     def reducer_override(self, one: Any) -> Any:
-        self.has_plug_ins |= is_users(_name_class(one))
+        self.has_plug_ins |= any(map(is_users, _name_classes(one)))
         if isinstance(one, Ground):
             return Ground, (one.file, one.environment)
         if isinstance(one, Casting):
@@ -86,30 +86,25 @@ class _Pickler(pickle.Pickler):
         return NotImplemented
 
 
-def _name_class(choice: object) -> str:
-    """Return the name of the class that a choice selects, as a scenario writes it.
-
-    The name is empty for an object that is no such choice.
-    """
+def _name_classes(choice: object) -> tuple[str, ...]:
+    """Return the names of the classes that a choice selects, as a scenario writes them; none for any other object."""
     match choice:
-        case PolicyChoice(policy=named) | EstimatorChoice(estimator=named):
-            return named
-        case DriverChoice(driver=named) | SimulatorChoice(simulator=named):
-            return named
-    return ""
+        case PolicyChoice(policy=named, terms=terms):
+            return named, *terms
+        case EstimatorChoice(estimator=named) | DriverChoice(driver=named) | SimulatorChoice(simulator=named):
+            return (named,)
+    return ()
 
 
 def _folders_of(mission: Mission, scenery: Scenery) -> Iterator[Path]:
     """Yield the folders of the user's modules.
 
-    These are the scenario's folder, and the working directory if a policy or an estimator was imported from there.
+    These are the scenario's folder, and the working directory if a policy, term or estimator was imported from there.
     """
     choices = (*mission.drivers.values(), mission.policy, mission.estimator, scenery.simulator)
     yield from (Path(one.folder) for one in choices if one is not None and one.folder)
 
-    names = [] if mission.policy is None else [mission.policy.policy]
-    names += [] if mission.estimator is None else [mission.estimator.estimator]
-    for named in names:
+    for named in (*_name_classes(mission.policy), *_name_classes(mission.estimator)):
         file = getattr(sys.modules.get(named.partition(":")[0]), "__file__", None)
         if file and Path(file).is_relative_to(Path.cwd()):
             yield Path.cwd()

@@ -16,7 +16,7 @@ import pytest
 from agents.estimators import checked_estimator
 from agents.estimators.plugged_tracker import LOCATING
 from agents.leader.advice import advisor
-from agents.policies import checked_policy
+from agents.policies import checked_instance
 from launcher.api import ScenarioFault, simulate_prepared, simulate_scenario
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.review.judging.text.verdict import tell_verdict
@@ -225,7 +225,7 @@ def test_a_slow_policy_is_named_and_runs(write_team, monkeypatch, capfd):
             time.sleep(0.05)
             warned.append(capfd.readouterr().err)
 
-    monkeypatch.setattr(checked_policy, "SLOW_S", 0.0)
+    monkeypatch.setattr(checked_instance, "SLOW_S", 0.0)
     monkeypatch.setattr(hostile_policies.Pooled, "misbehave", wait_for_warning)
     assert not simulate_scenario(write_team("Pooled")).failures
     assert f"the policy {HOSTILE}:Pooled has not returned" in "".join(warned)

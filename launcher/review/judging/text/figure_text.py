@@ -13,6 +13,7 @@ from launcher.review.judging.figures.report_crew import PersonFigures, tell_pers
 from launcher.review.judging.figures.report_hold_ups import describe_person_hold_up
 from launcher.review.judging.figures.report_lateness import LatenessFigures
 from launcher.review.judging.figures.report_trees import describe_trees
+from launcher.review.judging.figures.report_weights import describe_weights
 from launcher.review.judging.locating.report_locating import describe_locating
 from launcher.review.judging.locating.report_track import describe_tracks
 from launcher.review.judging.report import Metrics, Shares
@@ -265,6 +266,7 @@ def _describe_driving(metrics: Metrics) -> list[tuple[str, str]]:
     return [
         ("motion", f"robots steered themselves, drove freely {free:.1f} % of their time, and rested {resting:.1f} %"),
         *([("tasks came from", sources)] if sources else []),
+        *([("weights", describe_weights([metrics.weights], [metrics.task_sources]))] if metrics.weights else []),
         ("robots waited", describe_shares([driving.waiting], naming=metrics.naming)),
         ("robots slowed down", describe_shares([driving.slowed], naming=metrics.naming)),
         ("longest wait for a teammate", "none" if wait is None else f"at {wait.at_s:.1f} s: {describe_wait(wait)}"),

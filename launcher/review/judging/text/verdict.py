@@ -12,7 +12,7 @@ from typing import Final
 
 from launcher.review.judging.text.measured_missions import Entry, MeasuredMissions
 from launcher.review.judging.text.verdict_contact import tell_breaks, tell_contact, tell_crew
-from launcher.review.judging.text.verdict_figures import tell_batteries, tell_further_figures
+from launcher.review.judging.text.verdict_figures import tell_batteries, tell_further_figures, tell_weights
 from launcher.review.judging.text.verdict_layout import lay_out
 from launcher.review.judging.text.verdict_leader import tell_leader
 from launcher.review.judging.text.verdict_person import tell_estimator, tell_located, tell_progress
@@ -49,6 +49,7 @@ def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES
     urgent += [*(failures if has_failed else []), *tell_incidents(missions)]
     contact = [*tell_contact(missions)]
     person = [*tell_progress(missions), *tell_located(missions)]
+    weights = [*tell_weights(missions)]
     no_failures = [] if has_failed else failures
     breaks = [*tell_breaks(missions, is_whole=is_whole)]
 
@@ -59,13 +60,13 @@ def tell_verdict(missions: MeasuredMissions, most_lines: int | None = MOST_LINES
     if most_lines is None:
         figures += tell_further_figures(missions)
     else:
-        room = most_lines - len(lay_out([*contact, *person, *no_failures, *breaks]))
+        room = most_lines - len(lay_out([*contact, *person, *weights, *no_failures, *breaks]))
         troubles, room = _take(troubles, room)
         room -= len(lay_out(urgent))  # an urgent entry displaces figures, but no trouble
         crew, room = _take(crew, room)
         figures, room = _take(figures, room)
 
-    return [*urgent, *contact, *crew, *person, *figures, *no_failures, *troubles, *breaks]
+    return [*urgent, *contact, *crew, *person, *weights, *figures, *no_failures, *troubles, *breaks]
 
 
 def _take(entries: list[Entry], room: int) -> tuple[list[Entry], int]:

@@ -1,4 +1,4 @@
-"""The entries that ``--verbose`` adds to a verdict."""
+"""The entries of a verdict on weights and batteries, and those that ``--verbose`` adds."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from launcher.review.judging.figures.log_events import describe_kind, follows_a_
 from launcher.review.judging.figures.report_alarms import describe_alarms
 from launcher.review.judging.figures.report_channel import describe_channel
 from launcher.review.judging.figures.report_person import describe_messages, describe_waiting
+from launcher.review.judging.figures.report_weights import describe_weights
 from launcher.review.judging.text.measured_missions import Entry, MeasuredMissions, first_of, naming_of, with_seed
 from launcher.review.judging.text.report_storeys import tell_storeys
 from launcher.review.trace.charges import describe_batteries
@@ -37,6 +38,12 @@ def tell_further_figures(missions: MeasuredMissions) -> Iterator[Entry]:
         yield "Channel", describe_channel(channels)
 
     yield from _tell_warnings(missions)
+
+
+def tell_weights(missions: MeasuredMissions) -> Iterator[Entry]:
+    """Yield the share of the tasks on which the default policy's weights and terms acted, if it has any."""
+    if weights := [metrics.weights for metrics in missions.values() if metrics.weights is not None]:
+        yield "Weights", describe_weights(weights, [metrics.task_sources for metrics in missions.values()])
 
 
 def tell_batteries(missions: MeasuredMissions) -> Iterator[Entry]:

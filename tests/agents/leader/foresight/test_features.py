@@ -14,7 +14,7 @@ from agents.leader.foresight.cost_term import CostTerm
 from agents.leader.foresight.standby_terms import InDoor
 from agents.mission import Scripted, brief
 from agents.peer.composition import Casting
-from agents.policies.loading import DEFAULT, policy_of
+from agents.policies.loading import is_default
 from agents.policies.onset import Onset
 from launcher.describe.scenario_file.fault_timetable import Partition, Timetable
 from launcher.review.judging.report import measure
@@ -51,13 +51,13 @@ def test_all_features_together_keep_the_chain_with_the_same_planner(announces):
     figures = measure(trace, BENDS)
     assert not figures.failures and figures.agent_distance_m > 15.0
     assert ends_in_contact(figures)
-    assert all(planned.costs for planned in trace.planned[2:]), "only the own planner names its costs"
+    assert all(planned.costs for _, planned in trace.planned[2:]), "only the own planner names its costs"
 
 
 @pytest.mark.parametrize("asked", [{"search": "exact"}, {"placements": "cells"}, {"topology": "auction"}])
 def test_only_a_method_of_the_thesis_selects_another_policy(asked):
-    assert policy_of(brief(structs.replace(MISSION, **EVERYTHING)).planning).policy == DEFAULT
-    assert policy_of(brief(structs.replace(MISSION, **asked)).planning).policy != DEFAULT
+    assert is_default(brief(structs.replace(MISSION, **EVERYTHING)).planning)
+    assert not is_default(brief(structs.replace(MISSION, **asked)).planning)
 
 
 def tunnel_walk(robots, announces, **radio):

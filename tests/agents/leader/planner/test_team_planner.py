@@ -121,5 +121,5 @@ def test_the_planner_of_a_revised_world_plans_on_that_one(team):
 
 def test_the_own_planner_stands_behind_the_same_seam_as_any_policy():
     onset = stand(BASE, robot1=(7.0, 1.0), robot2=(2.0, 2.0))
-    named = cast(policy=PolicyChoice(policy="agents.leader.foresight.foresight:Foresight"))
+    named = cast(policy=PolicyChoice(policy="foresight"))
     assert plan(named, onset, ROOM).plan == plan(cast(), onset, ROOM).plan

@@ -91,12 +91,15 @@ def test_two_scenarios_with_drivers_of_one_name_each_give_their_hosts_their_own(
         assert (taken / "rover_tools.py").read_text() == f"# {home.name}"
 
 
-def test_every_host_gets_the_policy_for_any_robot_may_lead(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("policy", "options"), [("hosted_policy:Still", {}), ("foresight", {"hosted_policy:Still": 1})]
+)
+def test_every_host_gets_the_policy_or_term_for_any_robot_may_lead(tmp_path: Path, policy: str, options: dict) -> None:
     home = tmp_path / "here"
     home.mkdir()
     (home / "scenario.toml").write_text("")
-    (home / "hosted_policy.py").write_text("class Still:\n    def __init__(self, site): ...\n    plan = print\n")
-    choice = PolicyChoice(policy="hosted_policy:Still", folder=str(home))
+    (home / "hosted_policy.py").write_text("class Still:\n    def __init__(self, site): ...\n    plan = cost = print\n")
+    choice = PolicyChoice(policy=policy, options=options, folder=str(home))
     check_policy(choice)
     team = make_mission((1, 1), (2, 1), [(3, 1), (4, 1)], policy=choice)
     mission = spread(team, Network(address="10.0.0.10", hosts={"robot1": "10.0.0.11", "robot2": "10.0.0.12"}))

@@ -77,7 +77,7 @@ def test_simulate_takes_options_on_the_command_line(folder):
 @pytest.mark.parametrize(
     ("more", "text"),
     [
-        ("planning.options.x_m = 1", "'foresight' takes no options"),
+        ("planning.options.x_m = 1", "'foresight' has no term 'x_m'"),
         ("ranging.options.x_m = 1", "'track' takes no options"),
         (f'planning = {{ policy = "{WATCH}", options.x = 1 }}', "does not fit its options: .*'x'; it takes x_m, y_m"),
         (f'ranging.estimator = "{HERE}:Shifted"', "cannot be built from a site alone"),
@@ -99,7 +99,10 @@ def test_options_that_do_not_fit_are_refused(tmp_path, more, text):
         (["--policies", f"{WATCH}#x_m=nan"], "x_m is nan; give a finite number"),
         (["--policies", "still", "--label", "still=a\x1bb"], "has a control character"),
         (["--policies", f"{WATCH}#x_m"], "write each option as #name=value"),
-        (["--policies", "foresight#x_m=1"], "foresight takes none"),
+        (["--policies", "foresight#x_m=1"], "has no term 'x_m'"),
+        (["--sweep", "drivng=1,2"], "did you mean 'driving'"),
+        (["--sweep", "driving=1,-1"], "has the weight -1 for driving"),
+        (["--policies", "foresight#mine:Term"], "write a term with its weight, as #mine:Term=1"),
         (["--label", "nobody=Ours"], "names no method"),
         (["--world", "fast", "--replay"], "runs no estimator"),
         (["--world", "fast", "--record", "a.rrd"], "give --tracks instead"),
