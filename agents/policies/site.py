@@ -149,6 +149,16 @@ class Site:
         return (world.is_revised or self.roadmap.team.envelope.scanner) and bool(world.possible.contains([place])[0])
 
     def inside(self, place: ArrayLike) -> Point:
-        """The nearest position where a robot can stand."""
-        x, y = self.geodesics.nearest(place).tolist()
+        """The nearest position where a robot can stand.
+
+        If a wall parts that from a position in a keep-out zone, the result is the placement with the shortest walk.
+        """
+        nearest = self.geodesics.nearest_point(place)
+        x, y = np.asarray(place, dtype=np.float64).tolist()
+        if not self.roadmap.is_barred((x, y)) or self.roadmap.world.free.line_of_sight((x, y), nearest):
+            return nearest
+
+        walks = self.roadmap.destinations.geodesics
+        positions = self.placements.positions[walks.environment.contains(self.placements.positions)]
+        x, y = positions[walks.lengths(walks.nearest((x, y)), positions).argmin()].tolist()
         return x, y

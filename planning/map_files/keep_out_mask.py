@@ -21,7 +21,7 @@ SMOOTHED_CELLS: Final = 0.75
 def read_keep_out_mask(path: Path, floor: Environment) -> BaseGeometry:
     """The polygons that cover a mask's occupied cells on a single floor; metres, map frame. They may be empty.
 
-    Masks are usually painted on a copy of the map, so cells inside the floor's walls are left out.
+    Masks are usually painted on a copy of the map, so the cells inside the floor's walls and next to them are left out.
 
     Raises:
         BadGrid: the mask cannot be read.
@@ -29,7 +29,8 @@ def read_keep_out_mask(path: Path, floor: Environment) -> BaseGeometry:
     grid = GridFile(path)
     occupied = read_occupied(grid)
     rows, columns = np.nonzero(occupied)
-    is_on_floor = floor.contains(grid.to_map(np.column_stack([columns, rows]) + 0.5))
+    centres = grid.to_map(np.column_stack([columns, rows]) + 0.5)
+    is_on_floor = shapely.contains_xy(floor.polygon.buffer(-grid.resolution_m, join_style="mitre"), *centres.T)
     occupied[rows[~is_on_floor], columns[~is_on_floor]] = False
 
     cells = shapely.buffer(_unite_cells(occupied), SMOOTHED_CELLS, join_style="mitre")

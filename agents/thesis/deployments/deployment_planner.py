@@ -95,6 +95,7 @@ class DeploymentPlanner:
         max_link_m: greatest length of a link.
         radio_links: the radio model that decides which links exist, instead of sight; needs ``"points"``.
         lanes: where robots can be in narrow doors (:mod:`planning.world.door_lanes`).
+        drivable: the part of ``environment`` in which robots may be; None: all of it.
 
     Raises:
         NoChain: the base station is outside the map.
@@ -127,6 +128,7 @@ class DeploymentPlanner:
         max_link_m: float = math.inf,
         lanes: BaseGeometry | None = None,
         radio_links: RadioLinks | None = None,
+        drivable: Environment | None = None,
     ) -> None:
         if not environment.contains([base])[0]:
             raise NoChain(f"{describe_place(base)} is outside the map")
@@ -139,7 +141,9 @@ class DeploymentPlanner:
         self._robot_speed_m_s = robot_speed_m_s
         self._agent_speed_m_s = agent_speed_m_s
 
-        compiled = CompiledMap(environment, decomposition, robot_radius_m, containing=base, lanes=lanes)
+        compiled = CompiledMap(
+            environment, decomposition, robot_radius_m, containing=base, drivable=drivable, lanes=lanes
+        )
         if placements == "cells":
             _check_number(compiled)
         self.graph = compiled.point_placements(spacing_m) if placements == "points" else compiled.cell_placements

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agents.policies.roadmap import Roadmap
 from agents.thesis.deployments.deployment_planner import DeploymentPlanner
+from planning.world.zones import NO_ZONES
 
 
 def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
@@ -14,8 +15,12 @@ def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
     planning = roadmap.briefing.planning
     robots = team.envelope
 
+    # Lines of sight pass the zones, and relays stand outside them.
+    drivable = world.sight(robots.margin_m, drivable=True)
+    sight = world.with_zones(NO_ZONES).sight(robots.margin_m, drivable=True)
+
     return DeploymentPlanner(
-        world.sight(robots.margin_m, drivable=True),
+        sight,
         team.base_position,
         robots.radius_m,
         planning.decomposition,
@@ -36,6 +41,7 @@ def build_deployments(roadmap: Roadmap) -> DeploymentPlanner:
         max_link_m=roadmap.links.max_length_m,
         radio_links=roadmap.links.radio,
         lanes=world.lanes(team.door_radii, robots.clear_radius_m),
+        drivable=None if drivable is sight else drivable,
     )
 
 
