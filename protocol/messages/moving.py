@@ -73,8 +73,8 @@ class DrivingReport(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tru
     """The limit that allows the lowest speed, if that is below the robot's desired speed: ``lease`` (it has no valid
     order of a leader), ``operator``, ``odometry`` (its poses lack motion that it has commanded), ``walls``, ``scan``,
     ``person``, ``ground`` (its reserved area ends), ``unseen`` (scanner rays have failed to show the floor),
-    ``backing`` (it is blind behind, and its own track ends), or ``stairs`` (it stays off a flight of stairs on which a
-    person may be). Empty if no limit slows the robot."""
+    ``backing`` (it is blind behind, and its own track ends), ``stairs`` (it stays off a flight of stairs on which a
+    person may be), ``keep_out`` or ``speed_zone``. Empty if no limit slows the robot."""
     waits_for: Name | None = None
     """The person or teammate for whom the robot slows down or waits; null if there is none."""
     passer_by: bool = False
