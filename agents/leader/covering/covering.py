@@ -158,7 +158,7 @@ class Covering:
 
         # Posts are handed out anew after each try, so the next robot would be sent to the same break.
         if posts := graph.avoid_breaks(robots, choose, permitted, bars_all=True):
-            return posts, _itemise(posed, handed) if self._weights else {}
+            return posts, _itemise(posed, handed, self._weights) if self._weights else {}
 
         # No posts were found. Each robot keeps its previous post if that is allowed, and otherwise stays in place.
         is_allowed = problem.costs[range(len(robots)), stops.previous] < math.inf
@@ -259,11 +259,16 @@ class Covering:
         return self._tables
 
 
-def _itemise(posed: _Posed, posts: Sequence[int]) -> dict[str, dict[str, float]]:
-    """Robot → name of a term → its cost, given the index of each robot's stop. The robots share the unmet needs."""
+def _itemise(posed: _Posed, posts: Sequence[int], weights: Weights) -> dict[str, dict[str, float]]:
+    """Robot → name of a term → its cost, given the index of each robot's stop.
+
+    All robots get the team's cost of the unmet needs. A term is left out if no such need exists, unless its weight of 0
+    is the reason.
+    """
     needs = posed.needs
     missed = np.prod([misses[post] for misses, post in zip(posed.problem.misses, posts, strict=True)], axis=0)
-    unmet = {term: float(missed @ (needs.weights * (needs.terms == term))) for term in np.unique(needs.terms).tolist()}
+    of_terms = {term: needs.weights * (needs.terms == term) for term in np.unique(needs.terms).tolist()}
+    unmet = {term: float(missed @ costs) for term, costs in of_terms.items() if costs.any() or not weights[term]}
     return {
         robot: {term: float(costs[post]) for term, costs in terms.items()} | unmet
         for (robot, terms), post in zip(posed.terms.items(), posts, strict=True)

@@ -142,7 +142,7 @@ def _keep_links(scene: MoveScene, terms: Mapping[str, CostTerm], leash: Callable
         is_barred[robot.chosen] = True
         is_barred[0] = False  # it can always stay
         is_barred |= robot.costs.get("leash", 0.0) > 0.0
-        robot.costs["leash"] = scene.term_weights.weigh("leash", FORBIDDEN * is_barred)
+        robot.costs["leash"] = scene.term_weights.weigh("leash", np.where(is_barred, FORBIDDEN, 0.0))
         _choose(robot, terms)
 
     for robot in scene.moves:

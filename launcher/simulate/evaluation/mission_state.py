@@ -88,7 +88,7 @@ def _find_plug_ins(ready: Preparation) -> dict[str, str]:
 
 def _find_methods(mission: Mission) -> dict[str, str]:
     """As :func:`_find_plug_ins`, for the policy, the terms and the estimator that a mission names."""
-    folders = {}
+    folders: dict[str, str] = {}
     if mission.policy is not None:
         folders |= dict.fromkeys(mission.policy.users_classes, mission.policy.folder)
     if mission.estimator is not None:

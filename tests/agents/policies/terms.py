@@ -48,6 +48,11 @@ class Eastward:
         return -positions[:, 0]
 
 
+class Northward(Eastward):
+    def price(self, positions):
+        return -positions[:, 1]
+
+
 class Gathering(Eastward):
     def price(self, positions):
         return 1e3 * np.hypot(*(positions - (7.0, 4.0)).T)

@@ -11,7 +11,7 @@ from agents.leader.covering.costs import POST_TERMS
 from agents.leader.foresight.options import MOVE_TERMS, WEIGHT_NAMES
 from docs.site import term_table
 from tests.agents.leader.foresight.bends import BASE, BENDS
-from tests.agents.leader.foresight.test_cost_terms import IN_FILE, drive
+from tests.agents.leader.foresight.test_cost_terms import drive
 from tests.agents.policies.terms import HERE, PLANNERS, plan_in_hall
 
 EACH_PLANNER = pytest.mark.parametrize("planner", PLANNERS)
@@ -59,16 +59,14 @@ def test_a_robot_leaves_the_position_of_a_lost_robot_whatever_the_weights():
     assert math.dist(positions[-1, 2], (2.6, 1.5)) >= 0.4
 
 
-def test_only_the_ratios_of_the_weights_count():
-    """The sums of ``broken_links`` stop early, which is right only if they know their weight."""
-
-    def follow(options):
-        route = [(3.0, 2.3), (8.5, 1.5), (8.5, 8.5), (16.0, 8.5)]
-        return drive(BENDS, BASE, route, IN_FILE, 24, policy=PolicyChoice(policy="foresight", options=options))
-
-    lighter = follow({"broken_links": 2.0**-10})
-    assert np.array_equal(lighter, follow(dict.fromkeys(MOVE_TERMS, 2.0**10) | {"broken_links": 1}))
-    assert not np.array_equal(lighter, follow({}))
+@pytest.mark.parametrize(("weight", "is_in_sight"), [(0, False), (1, False), (1000, True)])
+def test_the_weight_of_broken_links_decides_whether_a_term_lures_a_relay_out_of_sight(weight, is_in_sight):
+    """At the weight 1, the lure wins by far. So the sums of ``broken_links`` would stop too early for 1,000."""
+    options = ALL_OFF | {"broken_links": weight, f"{HERE}:Northward": 3000}
+    choice = PolicyChoice(policy="foresight", options=options)
+    positions = drive(BENDS, BASE, [(8.5, 8.5)], [(8.5, 2.0)], 6, policy=choice)
+    assert BENDS.line_of_sight(BASE, tuple(positions[-1, 2])) is is_in_sight
+    assert positions[-1, 2, 1] > 2.0
 
 
 @pytest.mark.parametrize(("planner", "terms"), [("policy", {*MOVE_TERMS, "taken_goal"}), ("posts", {*POST_TERMS})])
@@ -78,6 +76,10 @@ def test_each_weight_scales_the_cost_that_has_its_name(planner, terms):
     costs, doubled = (plan_in_hall(planner, dict.fromkeys(names, weight)).costs["robot1"] for weight in (1, 2))
     assert costs.keys() - terms == {f"{HERE}:Gathering"} and costs["driving"] > 0.0 and costs["goal_change"] > 0.0
     assert doubled == pytest.approx({name: 2.0 * cost for name, cost in costs.items()})
+
+
+def test_posts_name_no_cost_of_ranging_for_a_person_who_announces_their_position():
+    assert "unranged" not in plan_in_hall("posts", {"unranged": 2}).costs["robot1"]
 
 
 @pytest.mark.parametrize(

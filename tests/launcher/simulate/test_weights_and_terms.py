@@ -80,8 +80,8 @@ def test_the_verdict_counts_no_escort_and_names_a_weight_that_no_plan_used(write
     escorts = figures.task_sources["escort"]
     assert 0.3 < escorts <= 0.5 and figures.weights.share == pytest.approx(1.0 - escorts)
     assert dict(tell_verdict({0: figures}))["Weights"] == (
-        f"driving=2, second_chain=0.5 acted on {100.0 - 100.0 * escorts:.0f} % of the tasks; no term decides those of "
-        f"escort {100.0 * escorts:.0f} %; no plan used second_chain"
+        f"driving=2 acted on {100.0 - 100.0 * escorts:.0f} % of the tasks; no plan used second_chain; no term decides "
+        f"the tasks of escort {100.0 * escorts:.0f} %"
     )
 
 

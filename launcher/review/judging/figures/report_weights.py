@@ -64,15 +64,18 @@ def measure_weights(trace: MissionTrace) -> WeightFigures | None:
 def describe_weights(missions: Sequence[WeightFigures], task_sources: Sequence[Mapping[str, float]]) -> str:
     """Say on which share of the tasks the weights acted, and who gave the other tasks, as a mean over some missions."""
     given = missions[0].given
-    clauses = [", ".join(f"{name}={weight:g}" for name, weight in given.items())]
-    if shares := [figures.share for figures in missions if figures.share is not None]:
-        clauses[0] += f" acted on {100.0 * fmean(shares):.0f} % of the tasks"
+    unused = [name for name in given if all(name in figures.unused for figures in missions)]
+    used = ", ".join(f"{name}={weight:g}" for name, weight in given.items() if name not in unused)
+    shares = [figures.share for figures in missions if figures.share is not None]
+
+    clauses = []
+    if used:
+        clauses.append(f"{used} acted on {100.0 * fmean(shares):.0f} % of the tasks" if shares else used)
+    if unused:
+        clauses.append(f"no plan used {' or '.join(unused)}")
 
     others = {source for sources in task_sources for source in sources} - {*WEIGHED_SOURCES}
     means = sorted((fmean(sources.get(source, 0.0) for sources in task_sources), source) for source in others)
     if named := [f"{source} {100.0 * share:.0f} %" for share, source in means[::-1] if share >= LEAST_NAMED_SHARE]:
-        clauses.append(f"no term decides those of {', '.join(named)}")
-
-    if unused := [name for name in given if all(name in figures.unused for figures in missions)]:
-        clauses.append(f"no plan used {' or '.join(unused)}")
+        clauses.append(f"no term decides the tasks of {', '.join(named)}")
     return "; ".join(clauses)

@@ -9,6 +9,7 @@ import pytest
 
 from agents.belief.locating.latest_ranges import ReadRange
 from agents.belief.tracking.standing import WINDOW_S, StandingWatch
+from agents.core.plug_ins import PolicyChoice
 from launcher.review.judging.report import measure
 from launcher.simulate.virtual_team import simulate
 from planning.environment import Environment
@@ -27,6 +28,16 @@ def test_the_set_of_a_person_who_stands_in_a_room_becomes_small():
     assert np.median([one for at_s, one in reach_m.items() if at_s < 3.0]) > 1.2
     assert max(one for at_s, one in reach_m.items() if at_s > 11.0) < 1.2
     assert not measure(trace, ROOM).failures
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("weight", "source"), [(0, "escort"), (2, "policy")])
+def test_without_the_weight_of_ranging_posts_a_person_who_stands_keeps_the_escort(weight, source):
+    choice = PolicyChoice(policy="foresight", options={"ranging_post": weight})
+    trace = simulate(
+        make_mission((1.0, 5.5), PERSON, [(3.8, 5.5)], announces=False, policy=choice), ROOM, duration_s=7.0
+    )
+    assert trace.steered["robot1"][-1][1].driving.source == source
 
 
 @pytest.mark.parametrize(("walks_from_s", "stands_at_s"), [(0.0, []), (3.0, []), (7.0, [4.0, 5.0, 6.0, 7.0])])
