@@ -18,8 +18,8 @@ if TYPE_CHECKING:
 def check(scenario: ScenarioOrMap) -> None:
     """Check a scenario as `run` and `simulate` do: its keys, positions, drivers, network and team size.
 
-    Also say how far the team reaches, which doors and corridors are too narrow, whether the robots take posts, and who
-    drives on if the team splits.
+    Also say roughly how many robots the floor needs, how far the team reaches, which doors and corridors are too
+    narrow, whether the robots take posts, and who drives on if the team splits.
     """
     with plainly(), brief_command():
         opened = open_and_tell(scenario)
@@ -45,17 +45,31 @@ def check(scenario: ScenarioOrMap) -> None:
             warn(warning)
         on_network(file, preparation)
         split_rule = describe_split_rule(preparation.mission)
-        reach = f"A chain of this team is expected to reach {describe_share(preparation.casting.roadmap)}."
+        reach = f"A static chain of this team is expected to reach {describe_share(preparation.casting.roadmap)}."
         if warn_of_doors(preparation):
             reach += " That includes what its links reach behind doors that stop the robots."
-        caveat = explain_share(read[0].radio, read[0].robot_count) if preparation.scenario.map else ""
+        caveat = explain_share(read[0].radio, read[0].robot_count) if read[0].placed_routers else ""
         carried = describe_carried(preparation.casting.roadmap)
         planner = describe_planner(preparation.casting.roadmap)
         zones = describe_zones(preparation.casting.roadmap)
+        rough = _state_rough(preparation)
 
-        lines = *describe_reach(preparation), *zones, reach, caveat, carried, planner, *split_rule
+        lines = *describe_reach(preparation), *zones, rough, reach, caveat, carried, planner, *split_rule
         for line in filter(None, (*lines, _verdict(file, preparation))):
             tell(line)
+
+
+def _state_rough(preparation: Preparation) -> str:
+    """State the rough number of robots; empty for a team without robots, or without a map."""
+    from launcher.describe.starter.chain_reach import ChainReach, state_rough
+    from launcher.describe.starter.opened_scenario import OpenedScenario
+
+    scenario = preparation.scenario
+    ground = preparation.ground
+    if not (scenario.map and scenario.robot_count):
+        return ""
+    reach = ChainReach(OpenedScenario(ground.file, scenario, ground))
+    return state_rough(reach.count_roughly(), len(scenario.placed_routers))
 
 
 def _verdict(file: Path, preparation: Preparation) -> str:

@@ -50,9 +50,8 @@ from launcher.wording import text_of, text_of_size
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.chain_reach import ChainReach
     from launcher.plan.team_demand import TeamAnswer
-    from launcher.simulate.sizing.reach import ChainReach
     from planning.arrays import Floats
     from planning.cells.forecast import Forecast
     from planning.environment import Environment
@@ -245,25 +244,7 @@ def _describe_building(
         print_json(whole, facts)
         return
     tell_building(whole, facts, floor, picture)
-    for heading, text in _answer_for_building(named, file, floor, patience_s):
-        tell(f"  {heading:<10} {text}")
-
-
-def _answer_for_building(named: str, file: Path, floor: Environment, patience_s: float) -> list[tuple[str, str]]:
-    """The coverage of a scenario's team, and the next command, as lines with their headings."""
-    sizing = ("next", f"Simulated tours give the number of robots: sightline size {shlex.quote(named)}")
-    if not _is_scenario(file) or any(_leave_out_points(layer, patience_s) for layer in floor.layers):
-        return [sizing]
-    from launcher.describe.starter.first_scenario import open_scenario
-    from launcher.simulate.sizing.reach import ChainReach
-
-    try:
-        with busy("Computing the coverage ..."):
-            opened = open_scenario(str(file))
-            lines = _describe_team(opened, ChainReach(opened))
-    except ScenarioFault as problem:
-        return [("team", f"not computed: {problem}")]
-    return [*lines, sizing if opened.scenario.robot_count else _suggest_placing(named)]
+    _tell_answer(named, file, floor, patience_s)
 
 
 def _suggest_placing(named: str) -> tuple[str, str]:
@@ -306,32 +287,38 @@ def _describe_plainly(
     if picture is not None:
         _draw(environment, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
     tell_plainly(facts, file, environment, picture)
+    _tell_answer(named, file, environment, patience_s)
+
+
+def _tell_answer(named: str, file: Path, environment: Environment, patience_s: float) -> None:
     for heading, text in _answer_roughly(named, file, environment, patience_s):
         tell(f"  {heading:<10} {text}")
 
 
 def _answer_roughly(named: str, file: Path, environment: Environment, patience_s: float) -> list[tuple[str, str]]:
-    """The rough answer of ``size`` for the scenario or the bare map, as lines with their headings."""
+    """The rough number of robots for the scenario or the bare map, as lines with their headings."""
     from launcher.describe.scenario_file.ground import check_corners
+    from launcher.describe.starter.chain_reach import ChainReach, state_rough
     from launcher.describe.starter.first_scenario import open_scenario, start_scenario
     from launcher.describe.starter.kinds import GENERIC
-    from launcher.simulate.sizing.reach import ChainReach
-    from launcher.simulate.sizing.sentences import explain_rough, state_rough
+    from launcher.simulate.sizing.rough_answer import answer_roughly
+    from launcher.simulate.sizing.sentences import explain_rough
 
     command = f"sightline size {shlex.quote(named)}"
     try:
-        check_corners(f"{named}: ", environment)
-        if _leave_out_points(environment, patience_s) is not None:
+        for layer in environment.layers:
+            check_corners(f"{named}: ", layer)
+        if any(_leave_out_points(layer, patience_s) for layer in environment.layers):
             return [("robots", f"not computed, as that takes long on this floor; for an answer, run: {command}")]
         with busy("Counting the robots ..."):
             opened = (
                 open_scenario(str(file)) if _is_scenario(file) else start_scenario(named, environment, GENERIC, None)
             )
             reach = ChainReach(opened)
-            own = _describe_team(opened, reach) if _is_scenario(file) else _name_scenario_beside(file)
+            own = _describe_routers(reach) if _is_scenario(file) else _name_scenario_beside(file)
             if not opened.scenario.robot_count:
                 return [*own, _suggest_placing(named)]
-            rough = reach.answer_roughly()
+            rough = answer_roughly(reach)
     except ScenarioFault as problem:
         return [("robots", f"not computed: {problem}")]
 
@@ -349,20 +336,23 @@ def _answer_roughly(named: str, file: Path, environment: Environment, patience_s
     )
 
     return [
-        ("robots", state_rough(rough)),
+        ("robots", state_rough(rough.robots, rough.routers or 0)),
         *(("", sentence) for sentence in (*explain_rough(rough), team)),
         *own,
         ("next", f"Simulated tours give the time in contact and the weak places: {command}"),
     ]
 
 
-def _describe_team(opened: OpenedScenario, reach: ChainReach) -> list[tuple[str, str]]:
-    """The coverage of a scenario's own team, as ``new`` and ``place`` state it."""
+def _describe_routers(reach: ChainReach) -> list[tuple[str, str]]:
+    """The coverage of a scenario's team, as ``place`` states it; no line for robots without placed routers."""
+    from launcher.simulate.sizing.router_plan import RouterPlanner
     from launcher.simulate.sizing.router_sentences import explain_team, state_coverage
 
-    plan = reach.plan_routers().judge_team()
-    remarks = (("", sentence) for sentence in explain_team(plan, opened.scenario))
-    return [("team", state_coverage(plan, opened.ground.environment)), *remarks]
+    if reach.scenario.robot_count and not reach.scenario.placed_routers:
+        return []
+    plan = RouterPlanner(reach).judge_team()
+    remarks = (("", sentence) for sentence in explain_team(plan, reach.scenario))
+    return [("team", state_coverage(plan, reach.ground.environment)), *remarks]
 
 
 def _name_scenario_beside(file: Path) -> list[tuple[str, str]]:

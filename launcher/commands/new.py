@@ -30,7 +30,7 @@ def new(
     resolution_m: Resolution = None,
     profile: ProfileOption = None,
     robots: Annotated[
-        int | None, typer.Option(help="Number of robots, 0 to 40. If not given, six, or more if the floor needs more.")
+        int | None, typer.Option(help="Number of robots, 0 to 40. If not given, the rough number for the floor.")
     ] = None,
     folder: Annotated[Path, typer.Option(help="Where to write the map and the scenario.")] = Path(),
     browser: Annotated[

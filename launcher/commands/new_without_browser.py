@@ -15,14 +15,15 @@ from launcher.describe.scenario_file.fleet_reach import describe_reach
 from launcher.describe.scenario_file.preparation import Preparation, prepare
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.describe.scenario_file.router_tables import RouterTable
-from launcher.describe.starter.first_scenario import OpenedScenario, read_bare_map, start_scenario
+from launcher.describe.starter.chain_reach import ChainReach, state_rough
+from launcher.describe.starter.first_scenario import read_bare_map, start_scenario
 from launcher.describe.starter.new_files import NewFiles
-from launcher.simulate.sizing.reach import ChainReach
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.simulate.sizing.router_facts import state_proposal
+from launcher.simulate.sizing.router_plan import RouterPlan, RouterPlanner
 from launcher.simulate.sizing.router_sentences import (
     describe_walk,
     explain_proposal,
-    explain_team,
     locate_routers,
     state_coverage,
 )
@@ -33,7 +34,6 @@ if TYPE_CHECKING:
     from launcher.describe.starter.kinds import OfferedKind
     from launcher.describe.starter.offered_agents import RobotAgent
     from launcher.describe.starter.radios import OfferedRadio
-    from launcher.simulate.sizing.router_plan import RouterPlan, RouterPlanner
     from protocol.messages import Point
 
 PICTURE: Final = ".routers.png"
@@ -91,30 +91,32 @@ def write_first_files(named: str, folder: Path, team: WantedTeam, *, walks: bool
         )
         opened = replace(opened, scenario=structs.replace(opened.scenario, north_deg=team.north_deg))
         reach = ChainReach(opened)
+        rough = state_rough(reach.count_roughly()) if team.robots != 0 else ""
+        plan = None
         if team.has_routers:
-            opened, plan, remarks = _place_routers(opened, reach.plan_routers(), team)
-        else:
-            plan = reach.plan_routers().judge_team()
-            remarks = [*explain_team(plan, opened.scenario)]
+            opened, plan, remarks = _place_routers(opened, RouterPlanner(reach), team)
         if walks:
             # The scenario for hosts names no barometer, so the simulated person must not profit from one.
             person = structs.replace(opened.scenario.agent, barometer=False) if team.hosts else opened.scenario.agent
-            scenario = with_weak_walk(structs.replace(opened.scenario, agent=person), reach, plan)
+            coverage = plan or RouterPlanner(reach).judge_team()
+            scenario = with_weak_walk(structs.replace(opened.scenario, agent=person), reach, coverage)
             opened = replace(opened, scenario=scenario)
         preparation = prepare(opened.file, lambda text: tell(text, err), opened.read, only_checks=not walks)
 
     files.write(opened, team.kind, team.agent, hosts=team.hosts)
     for line in (*opened.chosen, *describe_reach(preparation)):
         tell(line)
-    tell(headline := state_coverage(plan, floor), style="bold")
-    for remark in remarks:
-        tell(f"  {remark}")
+    if rough:
+        tell(f"{rough} That is without routers." if team.has_routers else rough, style="bold")
     for warning in preparation.warnings:
         warn(warning)
 
-    if team.has_routers:
+    if plan is not None:
         from launcher.simulate.sizing.router_picture import draw_routers
 
+        tell(headline := state_coverage(plan, floor), style="bold")
+        for remark in remarks:
+            tell(f"  {remark}")
         draw_routers(plan, floor, files.beside(PICTURE), headline.removesuffix("."), opened.scenario.agent.start)
         tell(f"  The picture {files.beside(PICTURE)} shows all positions, and the coverage.")
     if walks:

@@ -17,7 +17,7 @@ from launcher.terminal import busy, check_option, err, tell
 from planning.map_files.text_file import is_plan, split_level
 
 if TYPE_CHECKING:
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.opened_scenario import OpenedScenario
     from launcher.simulate.workers.machines import Machines
 
 SCENARIOS = f"A TOML file, or one of {', '.join(packaged())}."

@@ -23,10 +23,10 @@ from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.sizing.router_facts import state_proposal, write_tables
 from launcher.terminal import busy, check_option, err, plainly, print_json, read_point, tell, warn
-from launcher.wording import text_of
+from launcher.wording import counted, text_of
 
 if TYPE_CHECKING:
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.opened_scenario import OpenedScenario
 
 USUAL_PICTURE = Path("runs/routers.png")
 
@@ -66,13 +66,15 @@ def place(
             floor = opened.ground.environment
             if team.map is None:
                 raise ScenarioFault(f"{opened.file}: the scenario has no map to place routers on; name a map instead")
-            from launcher.simulate.sizing.reach import ChainReach
+            from launcher.describe.starter.chain_reach import ChainReach
             from launcher.simulate.sizing.router_picture import draw_routers
+            from launcher.simulate.sizing.router_plan import RouterPlanner
             from launcher.simulate.sizing.router_sentences import explain_proposal, state_coverage
 
             if robots is None:
                 robots = team.robot_count if opened.text is None else 0
-            planner = ChainReach(opened).plan_routers()
+            reach = ChainReach(opened)
+            planner = RouterPlanner(reach)
             plan = planner.reach_aim(robots, aim / 100.0) if routers is None else None
             plan = plan or planner.place(robots, MOST_ROUTERS if routers is None else routers)
             carried = [name for name, one in team.routers.items() if one.position is None]
@@ -91,6 +93,8 @@ def place(
         tell(headline, style="bold")
         for remark in explain_proposal(proposal, plan, opened, routers, aim, has_sites=planner.has_sites):
             tell(f"  {remark}")
+        if proposal.routers and not team.placed_routers and robots >= (rough := reach.count_roughly()):
+            tell(f"  This team may need no router: without any, the rough answer is about {counted(rough, 'robot')}.")
         tell(f"  The base station stands at {text_of(team.base.position, floor.building)}.")
         tell(f"Picture  {picture}")
         if proposal.routers:

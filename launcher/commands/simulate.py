@@ -46,7 +46,7 @@ from launcher.terminal import (
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.opened_scenario import OpenedScenario
     from launcher.review.judging.report import Metrics
     from launcher.simulate.workers.machines import Machines
 

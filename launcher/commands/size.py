@@ -48,7 +48,7 @@ from launcher.terminal import (
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.opened_scenario import OpenedScenario
     from launcher.simulate.sizing.answer import SizeAnswer
     from protocol.messages import Point
 

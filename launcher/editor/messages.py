@@ -284,7 +284,7 @@ class DraftTeam(Struct, frozen=True, kw_only=True):
     is_slow: bool = False
     """Whether the robots are so slow that the person has to wait for them."""
     rough_count: int | None = None
-    """The number of robots that the shape of the floor suggests."""
+    """The rough number of robots, as the commands print it."""
     base: Point | None
     start: Point | None
     """The person's start. It is None if the floor has no room, or if the start is on another storey than the shown one.

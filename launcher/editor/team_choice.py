@@ -12,15 +12,16 @@ from msgspec.structs import replace
 from launcher.describe.scenario_file.ground import Ground, check_corners
 from launcher.describe.scenario_file.scenario import ScenarioFault, parse_scenario
 from launcher.describe.scenario_file.starts import checked_starts
-from launcher.describe.starter.first_scenario import OpenedScenario, place_team
+from launcher.describe.starter.chain_reach import ChainReach
+from launcher.describe.starter.first_scenario import place_team
 from launcher.describe.starter.in_the_way import describe_obstruction
 from launcher.describe.starter.kinds import FIELD_COUNT, GENERIC, KINDS, WALKING_M_S, OfferedKind
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.places import NoRoom, choose_places, describe_doors, judge_base, judge_start
 from launcher.describe.starter.radios import RADIOS, OfferedRadio
 from launcher.describe.starter.scenario_text import write_scenario
 from launcher.editor.draft import PlanDraft
 from launcher.editor.messages import DraftTeam
-from launcher.simulate.sizing.reach import ChainReach
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -97,9 +98,9 @@ def offer_team(
 
 @lru_cache(maxsize=8)
 def _count_roughly(floor: Environment, kind: OfferedKind, radio: OfferedRadio, base: Point) -> int:
-    """The rough answer of ``sightline size``. Raises NoRoom or ScenarioFault."""
+    """The rough number of robots. Raises NoRoom or ScenarioFault."""
     start = choose_places(floor, kind.clear_radius_m, 1, base).start
-    return ChainReach(_as_scenario(floor, kind, radio, base, start, 1)).answer_roughly().robots
+    return ChainReach(_as_scenario(floor, kind, radio, base, start, 1)).count_roughly()
 
 
 def judge_together(opened: OpenedScenario) -> str:

@@ -24,11 +24,11 @@ from scipy.sparse.csgraph import connected_components
 from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.router_tables import RouterTable
-from launcher.describe.starter.first_scenario import OpenedScenario
+from launcher.describe.starter.chain_reach import ChainReach
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.review.judging.report import measure
 from launcher.review.judging.text.measured_missions import counted_shares
-from launcher.simulate.sizing.reach import ChainReach
-from launcher.simulate.sizing.router_plan import RouterPlan
+from launcher.simulate.sizing.router_plan import RouterPlan, RouterPlanner
 from launcher.simulate.virtual_team.simulation import simulate
 from planning.radio.coverage import LIVE_SHARE, Coverage
 from tests.figures.table import Table, conclude, judged, percent, seeded
@@ -57,7 +57,7 @@ def place_routers(floor: str, duration_s: float, *, is_measured: bool) -> tuple[
     radio = structs.replace(scenario.radio, **scenario.world.radio.differences) if is_measured else scenario.radio
     scenario = structs.replace(scenario, radio=radio, robots=structs.replace(scenario.robots, count=ROBOTS))
     reach = ChainReach(OpenedScenario(file, scenario, ground))
-    plan = reach.plan_routers().place(ROBOTS, ROUTERS)
+    plan = RouterPlanner(reach).place(ROBOTS, ROUTERS)
     routers = {f"router{row}": RouterTable(position=(x, y)) for row, (x, y) in enumerate(plan.members[1:].tolist(), 1)}
     further = np.random.default_rng(scenario.seed).choice(reach.spots, round(duration_s / LEG_S))
     agent = structs.replace(scenario.agent, goals=(*scenario.agent.goals, *map(tuple, further.tolist())))

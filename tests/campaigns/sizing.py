@@ -28,7 +28,8 @@ from msgspec import structs
 
 from launcher.commands.size import USUAL_AIM, USUAL_S
 from launcher.describe.scenario_file.preparation import Preparation
-from launcher.describe.starter.first_scenario import OpenedScenario, open_scenario
+from launcher.describe.starter.first_scenario import open_scenario
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.radios import RADIOS
 from launcher.simulate.sizing.answer import SizeAnswer, TeamContact, TourResult
 from launcher.simulate.sizing.bases import BaseSite, find_sites

@@ -26,10 +26,10 @@ from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.learned_radio import save_learned
 from launcher.describe.scenario_file.preparation import make_mission, prepare
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
-from launcher.describe.starter.first_scenario import OpenedScenario
+from launcher.describe.starter.chain_reach import ChainReach
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.review.survey.building_survey import Survey, survey_building
-from launcher.simulate.sizing.reach import ChainReach
-from launcher.simulate.sizing.router_plan import RouterPlan
+from launcher.simulate.sizing.router_plan import RouterPlan, RouterPlanner
 from launcher.simulate.virtual_team.simulation import simulate
 from tests.campaigns.placed_routers import contact_with_routers
 from tests.figures.table import Table, conclude, judged, percent
@@ -89,7 +89,7 @@ def open_case(case: Case, folder: Path, radio: str = "", routers: str = "") -> O
 
 def survey_case(case: Case, folder: Path, *, is_whole: bool = False) -> Survey:
     """Walk a case, and survey it."""
-    router = ChainReach(open_case(case, folder)).plan_routers().place(0, 1).members[-1].tolist()
+    router = RouterPlanner(ChainReach(open_case(case, folder))).place(0, 1).members[-1].tolist()
     opened = open_case(case, folder, routers=f"hall.position = {router}")
     scenario = opened.scenario
     floor = opened.ground.environment
@@ -142,7 +142,7 @@ def compare_placing(case: Case, survey: Survey, folder: Path) -> list[tuple[int,
 
 
 def _place(opened: OpenedScenario) -> RouterPlan:
-    planner = ChainReach(opened).plan_routers()
+    planner = RouterPlanner(ChainReach(opened))
     return planner.reach_aim(0, USUAL_AIM / 100.0) or planner.place(0, MOST_ROUTERS)
 
 

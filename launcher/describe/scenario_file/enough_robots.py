@@ -8,20 +8,20 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
-from numpy.typing import ArrayLike
-
 from agents.mission import Mission, brief
 from agents.policies.roadmap import Roadmap
 from launcher.describe.scenario_file.door_remedies import offer_door_margin
 from launcher.describe.scenario_file.ground import Ground, named
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
-from launcher.describe.scenario_file.team_reach import count_carried
+from launcher.describe.scenario_file.team_reach import count_carried, count_chain, count_for_contact
 from launcher.wording import counted, table_of, text_of
 from planning.environment.narrow_doors import find_reach
 from planning.trees.deployment import NO_CHAIN
 from protocol.messages import Point
 
 _UNRANGED: Final = "a carried router relays there, but measures no ranges; set steps = true in [{table}]"
+
+_UNSEEN: Final = "the radio links there, but only out of the robots' sight; set steps = true in [{table}]"
 
 LEAST_LINK_RADII: Final = 4.0
 """Least length of a link, as a multiple of a robot's radius with its margin. With a shorter link, the two robots at its
@@ -47,7 +47,7 @@ def check_robots_suffice(
     *,
     explores: bool = False,
 ) -> tuple[str, ...]:
-    """Return a warning if some positions need more robots than the team has.
+    """Return a warning if a person's start or goal, or the chain for the whole floor, needs more robots than there are.
 
     If carried routers make up for the missing robots, ``announce`` is told so instead. A router that a person carries
     counts as a relay to that person's goals, provided that the team can locate the person without ranges. If the team
@@ -103,10 +103,12 @@ def check_robots_suffice(
             )
         if needed > count and not is_refused:
             name = goals_of.get(place, "")
-            is_relayed = name in own_routers and _count_by_radio(roadmap, [point]) <= count + own_routers[name]
-            if not beyond and not (is_relayed and _needs_no_ranges(roadmap, name)):
+            for_contact = int(count_for_contact(roadmap, [point])[0])
+            is_linked = bool(name) and for_contact <= count + own_routers[name]
+            if not beyond and not (is_linked and _needs_no_ranges(roadmap, name)):
                 beyond = f"{where} needs {counted(needed, 'robot')}"
-                remedy = _UNRANGED.format(table=table_of(name)) if is_relayed else ""
+                unranged = _UNRANGED if name in own_routers else _UNSEEN
+                remedy = unranged.format(table=table_of(name)) if is_linked else ""
         elif needed > most_relays:
             enough = math.ceil(needed / (1 + scenario.robots.nodes))
             raise ScenarioFault(
@@ -115,10 +117,7 @@ def check_robots_suffice(
                 "or choose a position nearer to the base station"
             )
 
-    most = roadmap.most_relays_needed()
-    if most > most_relays and all(name in own_routers and _needs_no_ranges(roadmap, name) for name in scenario.persons):
-        most = _count_by_radio(roadmap, roadmap.graph.probes)
-
+    most = count_chain(roadmap)
     noun = mission.naming.noun
     apart = sum(not person.stays_with for person in scenario.persons.values())
     if not beyond and most <= count < most * apart:
@@ -153,11 +152,6 @@ def _needs_no_ranges(roadmap: Roadmap, name: str) -> bool:
     """Whether the team can locate a person well enough without ranges. This matters, as a router measures no ranges."""
     person = roadmap.team.persons[name]
     return person.announces or person.has_steps or not person.is_located
-
-
-def _count_by_radio(roadmap: Roadmap, points: ArrayLike) -> int:
-    """Count the relays that the farthest of ``points`` (n, 2; metres) needs, if no relay has to see the person."""
-    return int(roadmap.relays_needed(points, is_ranged=False).max())
 
 
 def name_barring_door(ground: Ground, mission: Mission, towards: Point | None = None) -> str:

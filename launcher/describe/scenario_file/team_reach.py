@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import math
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from typing import Final
 
 import numpy as np
 import shapely
 from msgspec import structs
+from numpy.typing import ArrayLike
 
 from agents.belief.links.known_radio import map_of
 from agents.core.briefing import Team
@@ -20,7 +21,7 @@ from agents.policies.roadmap import Roadmap
 from launcher.describe.scenario_file.radio_table import Radio
 from launcher.describe.scenario_file.storey_reach import are_driven
 from launcher.wording import counted
-from planning.arrays import Bools, Floats
+from planning.arrays import Bools, Floats, Ints
 from planning.environment import Environment
 from planning.environment.narrow_doors import find_reach
 from planning.links.covered_floor import Strips, find_strips
@@ -38,6 +39,9 @@ spots."""
 SQUARES: Final = 6400
 """Approximate number of grid points in the floor's bounding box at which reach is tested for a picture."""
 
+PRACTICALLY_ALL: Final = 0.995
+"""The share of the reachable floor that a chain has to reach. The last small corners do not justify a longer chain."""
+
 _STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
 """The strides of Roberts' R2 sequence. It spreads points evenly and, unlike a grid, never lines up with walls."""
 
@@ -45,6 +49,36 @@ _STRIDES: Final = (0.7548776662466927, 0.5698402909980532)
 def count_carried(team: Team) -> int:
     """Count the routers that the robots and the persons of a team carry at the start."""
     return len(team.robots) * team.nodes_per_robot + sum(one.position is None for one in team.routers.values())
+
+
+def needs_sight(team: Team) -> bool:
+    """Whether contact needs a line of sight to the person. It does only if no person carries a device to link to."""
+    return team.persons.keys().isdisjoint(team.peers)
+
+
+def count_for_contact(roadmap: Roadmap, points: ArrayLike) -> Ints:
+    """The fewest relays (n,) that link a person at each position (n, 2), metres, map frame; or ``NO_CHAIN``."""
+    return roadmap.relays_needed(points, is_ranged=needs_sight(roadmap.team))
+
+
+def tally_shares(relays: Ints) -> tuple[float, ...]:
+    """The shares of n spots that chains of 0, 1, 2… relays reach, given the relays (n,) that each spot needs."""
+    return tuple((np.cumsum(np.bincount(relays[relays != NO_CHAIN], minlength=1)) / max(len(relays), 1)).tolist())
+
+
+def shortest_chain(shares: Sequence[float], aim: float = PRACTICALLY_ALL) -> int:
+    """The fewest relays that reach the share ``aim`` of the reachable floor, by ``shares`` of :func:`tally_shares`."""
+    return next(relays for relays, share in enumerate(shares) if share >= aim * shares[-1])
+
+
+def count_chain(roadmap: Roadmap) -> int:
+    """The number of relays with which a static chain reaches practically all of the person's floor."""
+    return shortest_chain(tally_shares(count_for_contact(roadmap, spread_spots(_walked_floor(roadmap)))))
+
+
+def _walked_floor(roadmap: Roadmap) -> Environment:
+    """The floor on which the centre of the first person can be."""
+    return roadmap.world.space(roadmap.team.person_radius_m, roadmap.team.first_person.start).free
 
 
 def are_in_reach(
@@ -62,7 +96,7 @@ def are_in_reach(
         ValueError: the map cannot be planned on.
     """
     team = roadmap.team
-    is_ranged |= team.persons.keys().isdisjoint(team.peers)
+    is_ranged |= needs_sight(team)
     by_hand = carried > 0 and any(one.carried_by in team.persons for one in team.routers.values())
     relays = roadmap.relays_needed(points, by_hand or are_driven(roadmap, robots), is_ranged=is_ranged)
     return np.asarray((relays != NO_CHAIN) & (relays <= len(robots) + carried))
@@ -83,16 +117,15 @@ def find_unreached(
         model = replace(briefing.radio.model, learned=map_of(learned))
         briefing = replace(briefing, radio=replace(briefing.radio, model=model))
     roadmap = roadmap_for(briefing, World(plan, briefing.team.base_position))
-    walked = roadmap.world.space(briefing.team.person_radius_m, briefing.team.first_person.start).free
     carried = count_carried(briefing.team)  # the other robots' routers count too, as those may have been put down
-    return find_strips(walked, lambda points: ~are_in_reach(roadmap, robots, points, carried), SQUARES)
+    return find_strips(_walked_floor(roadmap), lambda points: ~are_in_reach(roadmap, robots, points, carried), SQUARES)
 
 
 def describe_share(roadmap: Roadmap) -> str:
     """Say how much of the person's floor and of each storey the whole team reaches: "about 60 % of the floor"."""
     free = roadmap.world.free
     team = roadmap.team
-    spots = spread_spots(walked := roadmap.destinations.geodesics.environment)
+    spots = spread_spots(walked := _walked_floor(roadmap))
     reached = are_in_reach(roadmap, team.robots, spots)
     text = f"{_in_words(reached)} of the {'floor' if free.unwalled is None else 'known floor'}"
     if find_reach(free, walked, team.person_radius_m, team.person_radius_m).doors:
@@ -108,7 +141,7 @@ def describe_share(roadmap: Roadmap) -> str:
 
 
 def explain_share(radio: Radio, robots: int) -> str:
-    """A sentence on how :func:`describe_share` differs from the expected coverage; empty if it does not."""
+    """A sentence on how :func:`describe_share` differs from the coverage of routers; empty if it does not."""
     reasons = ["counts only links with a reserve"] if radio.links == "radio" else []
     if robots > 0:
         reasons.append("assumes that the robots have arrived")
@@ -119,7 +152,7 @@ def describe_carried(roadmap: Roadmap) -> str:
     """A sentence on what the carried routers can add to :func:`describe_share`; empty if they add nothing."""
     if not (carried := count_carried(roadmap.team)):
         return ""
-    spots = spread_spots(roadmap.destinations.geodesics.environment)
+    spots = spread_spots(_walked_floor(roadmap))
     without, at_best = (_in_words(are_in_reach(roadmap, roadmap.team.robots, spots, more)) for more in (0, carried))
     if at_best == without:
         return ""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import math
-from dataclasses import dataclass
+from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -12,7 +12,6 @@ from msgspec import structs
 
 import maps
 from launcher.describe.scenario_file.ground import Ground, check_corners, load_part, read_with_map
-from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import (
     Scenario,
     ScenarioFault,
@@ -23,6 +22,7 @@ from launcher.describe.scenario_file.scenario import (
 )
 from launcher.describe.starter.kinds import FIELD_COUNT, GENERIC, WALKING_M_S, OfferedKind
 from launcher.describe.starter.offered_agents import RobotAgent
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.radios import BY_SIGHT, OfferedRadio
 from launcher.describe.starter.scenario_text import write_scenario
 from launcher.wording import counted
@@ -48,25 +48,6 @@ FARTHEST_START_M: Final = 6.0
 narrow corridor, the person starts just ahead of the actual team."""
 
 
-@dataclass(frozen=True, eq=False)
-class OpenedScenario:
-    """A scenario with its map. ``prepare(file, announce, read)`` checks it."""
-
-    file: Path
-    """The scenario file, or the bare map as the user named it."""
-    scenario: Scenario
-    ground: Ground
-    text: str | None = None
-    """The text of the scenario that was made for a bare map; None for a scenario file."""
-    chosen: tuple[str, ...] = ()
-    """Sentences that tell the user what was chosen for a bare map."""
-
-    @property
-    def read(self) -> tuple[Scenario, Ground]:
-        """The scenario and its map."""
-        return self.scenario, self.ground
-
-
 def open_scenario(
     named: str,
     kind: OfferedKind = GENERIC,
@@ -81,8 +62,8 @@ def open_scenario(
     Args:
         named: a file, with ``#`` and options if it is a map, or the name of a packaged scenario or map.
         kind: the kind of the robots on a bare map.
-        count: the number of these robots. The default is six, as under field conditions. The default is smaller if the
-            floor has no room for six, and larger if the floor's longest chain needs more.
+        count: the number of these robots. The default is the rough number
+            (:mod:`launcher.describe.starter.chain_reach`), or fewer if the floor has no room for that many.
         radio: the radio of the team on a bare map.
         containing: if a bare map has several separate parts, a position in the part to use; metres, map frame.
 
@@ -141,7 +122,7 @@ def start_scenario(
     another behaviour. The sentences on the choices then do not mention a tour. The other arguments are those of
     :func:`open_scenario`, but ``count`` may be 0 if the radio passes walls.
     """
-    from launcher.describe.scenario_file.preparation import count_relays
+    from launcher.describe.starter.chain_reach import ChainReach  # imported late, because it loads compiled code
 
     if base is not None:
         if floor.building is not None:
@@ -150,19 +131,22 @@ def start_scenario(
     if floor.building is not None:
         return _start_in_building(named, floor, kind, count, radio, robot, base, tours=tours)
 
-    def make(number: int | None) -> tuple[str, Scenario]:
-        places, number = place_team(named, floor, kind.clear_radius_m, number, base=base)
-        text = write_scenario(named, *places, kind, number, suggested=base is None, radio=radio, robot=robot)
-        return text, parse_scenario(text, split_level(Path(named))[0])
+    ground = Ground(Path(named), floor)
 
-    text, scenario = make(count)
-    why = ""
-    if count is None and FIELD_COUNT == scenario.robot_count < (needed := count_relays(scenario, floor)):
-        with contextlib.suppress(ScenarioFault):  # if more do not fit, a later check warns of too few robots
-            text, scenario = make(min(needed, MOST_ROBOTS))
-            why = ", for the longest chain on this floor"
-    chosen = _describe_choices(scenario, floor, kind, radio, why, robot, tours=tours)
-    return OpenedScenario(Path(named), scenario, Ground(Path(named), floor), text, chosen)
+    def make(places: StartPlaces, number: int) -> OpenedScenario:
+        text = write_scenario(named, *places, kind, number, suggested=base is None, radio=radio, robot=robot)
+        return OpenedScenario(Path(named), parse_scenario(text, split_level(Path(named))[0]), ground, text)
+
+    places, number = place_team(named, floor, kind.clear_radius_m, count, base=base)
+    if count is None:
+        rough = ChainReach(make(places, 1)).count_roughly()
+        number = min(number, rough)
+        if number < rough:
+            with contextlib.suppress(ScenarioFault):  # if more do not fit, a later check warns of too few robots
+                places, number = place_team(named, floor, kind.clear_radius_m, rough, base=places.base)
+
+    opened = make(places, number)
+    return replace(opened, chosen=_describe_choices(opened.scenario, floor, kind, radio, robot, tours=tours))
 
 
 def on_storey_of(floor: Environment, base: Point, other: Point) -> Point:
@@ -178,6 +162,16 @@ def on_storey_of(floor: Environment, base: Point, other: Point) -> Point:
     return building.place(base, building.storey_of(other))
 
 
+def draft_scenario(
+    ground: Ground, base: Point, start: Point, kind: OfferedKind, radio: OfferedRadio, count: int = 1
+) -> Scenario:
+    """The first scenario with ``count`` robots, without their starts. Positions may be in a building's plane."""
+    text = write_scenario(str(ground.file), base, start, kind, count, radio=radio)
+    scenario = parse_scenario(text, split_level(ground.file)[0])
+    agent = structs.replace(scenario.agent, barometer=ground.environment.building is not None)
+    return structs.replace(scenario, agent=agent)
+
+
 def _start_in_building(
     named: str,
     floor: Environment,
@@ -189,18 +183,20 @@ def _start_in_building(
     *,
     tours: bool,
 ) -> OpenedScenario:
-    from launcher.describe.starter.building_team import draft_scenario, settle_team
-    from launcher.describe.starter.storey_starts import count_starts, describe_shares
+    from launcher.describe.starter.chain_reach import ChainReach, find_chains
+    from launcher.describe.starter.storey_starts import count_starts, describe_shares, with_starts
     from launcher.describe.starter.storeys_left_out import describe_left_out
 
     assert floor.building is not None
     ground = Ground(Path(named), floor)
     (base, start), _ = place_team(named, floor, kind.clear_radius_m, count if kind.climbs else None, base=given)
-    if count == 0:
-        scenario = draft_scenario(ground, base, start, kind, radio, 0)
-        chains = None
-    else:
-        scenario, chains = settle_team(ground, base, start, kind, count, radio)
+    drafted = OpenedScenario(Path(named), draft_scenario(ground, base, start, kind, radio), ground)
+    count = ChainReach(drafted).count_roughly() if count is None else count
+    chains = find_chains(drafted) if count else None
+
+    scenario = draft_scenario(ground, base, start, kind, radio, count)
+    if chains is not None:
+        scenario = with_starts(scenario, ground, chains.wanted)
     if given is None:
         scenario = structs.replace(scenario, base=structs.replace(scenario.base, suggested=scenario.base.position))
     if robot is not None:
@@ -220,7 +216,7 @@ def _start_in_building(
         robot=robot,
     )
 
-    chosen = _describe_choices(scenario, floor, kind, radio, "", robot, tours=tours)
+    chosen = _describe_choices(scenario, floor, kind, radio, robot, tours=tours)
     if starts and chains is not None:
         shares = describe_shares(count_starts(floor.building, starts))
         climbing = " With --climbs, size and new choose ones that do." if len(chains.by_stairs) > 1 else ""
@@ -234,12 +230,11 @@ def _describe_choices(
     floor: Environment,
     kind: OfferedKind,
     radio: OfferedRadio,
-    why: str,
     robot: RobotAgent | None,
     *,
     tours: bool,
 ) -> tuple[str, ...]:
-    """Sentences on what was chosen for a first scenario. ``why`` is the reason that follows the number of robots."""
+    """Sentences on what was chosen for a first scenario."""
     from agents.core.wording import describe_position
     from launcher.describe.starter.in_the_way import describe_obstruction
 
@@ -259,7 +254,7 @@ def _describe_choices(
             f" Each wall is assumed to take {scenario.radio.wall_db:g} dB; a scenario states yours as radio.wall_db."
         )
 
-    robots = f"{counted(scenario.robot_count, 'robot')}{why} ({kind.label})" if scenario.robot_count else "no robots"
+    robots = f"{counted(scenario.robot_count, 'robot')} ({kind.label})" if scenario.robot_count else "no robots"
     sees_far = ", where it sees far" if scenario.base.is_suggested else ""
     return (
         f"Chosen: {robots}, and {radio.words}.{walls}",
@@ -284,7 +279,7 @@ def place_team(
         named: the map's name, for faults.
         floor: the map as drawn. In a building, the team sets out on one storey.
         clear_radius_m: a robot's radius and margin.
-        count: the number of robots. The default is six, as under field conditions, or fewer if six do not fit.
+        count: the number of robots. With None, room is sought for six, or for fewer if six do not fit.
         remote: see :func:`launcher.describe.starter.places.choose_places`.
         base: the position of the base station, if that is given.
         near: in a building, a position on the storey that the base station is to stand on.

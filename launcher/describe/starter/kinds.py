@@ -18,7 +18,7 @@ POSE_NOISE_M: Final = 0.02
 """The standard deviation of simulated poses under field conditions."""
 
 FIELD_COUNT: Final = 6
-"""The number of robots under field conditions."""
+"""The number of robots for which a first scenario seeks room, before the floor's rough number is known."""
 
 
 @dataclass(frozen=True, eq=False)

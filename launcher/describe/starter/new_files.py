@@ -17,9 +17,9 @@ from planning.building_limits import MOST_STOREYS
 from planning.map_files.text_file import split_level
 
 if TYPE_CHECKING:
-    from launcher.describe.starter.first_scenario import OpenedScenario
     from launcher.describe.starter.kinds import OfferedKind
     from launcher.describe.starter.offered_agents import RobotAgent
+    from launcher.describe.starter.opened_scenario import OpenedScenario
 
 
 @dataclass(frozen=True)

@@ -9,6 +9,7 @@ import numpy as np
 
 from launcher.describe.scenario_file.preparation import roadmap_of
 from launcher.describe.scenario_file.storey_reach import are_reached
+from launcher.describe.scenario_file.team_reach import needs_sight
 from launcher.describe.starter.storey_ways import find_arrivals, on_wheels
 from planning.environment.building_floor import BuildingFloor
 from planning.environment.certain_sight import pulled_inside
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
     from launcher.describe.scenario_file.scenario import Scenario
     from planning.arrays import Bools, Floats, Ints
     from planning.environment import Environment
+    from planning.placements.placement_graph import PlacementGraph
 
 AHEAD_ON_STOREY: Final = 1
 """Number of wheeled robots that each storey gets besides the relays that it needs. They go ahead of a walking person.
@@ -52,6 +54,7 @@ class StoreyChains:
         self._sight = roadmap.links.sight
         graph = roadmap.linked_graph
         self._last = roadmap.sighted_graph if roadmap.ends_in_sight else graph
+        self._last_for_contact = self._last if needs_sight(roadmap.team) else graph
 
         left = self._find_open(scenario, floor, graph.positions)
         own = np.eye(len(floor.building.storeys), dtype=np.int64)[
@@ -72,9 +75,12 @@ class StoreyChains:
         self._fewest_first = np.concatenate(rounds)
 
     def relays_needed(self, points: Floats) -> Ints:
-        """The fewest relays for a person at each of some positions (n, 2), metres: (n,) int; or ``NO_CHAIN``."""
-        relays, is_reached = self._by_storey(points)
-        return np.where(is_reached, relays.sum(axis=1), NO_CHAIN)
+        """The fewest relays (n,) that link and range a person at each position (n, 2), metres; or ``NO_CHAIN``."""
+        return self._count(points, self._last)
+
+    def count_for_contact(self, points: Floats) -> Ints:
+        """As :meth:`relays_needed`, but a link to the person's device suffices."""
+        return self._count(points, self._last_for_contact)
 
     @cached_property
     def needs(self) -> dict[int, int]:
@@ -82,7 +88,7 @@ class StoreyChains:
 
         A storey is left out if no link could reach a wheeled robot on it.
         """
-        most = self._by_storey(self._probes)[0].max(axis=0, initial=1)
+        most = self._by_storey(self._probes, self._last)[0].max(axis=0, initial=1)
         served = [one for one in self.storeys if self.climbs or one == self.storeys[0] or self._relays[:, one].any()]
         return {storey: int(most[storey]) for storey in served}
 
@@ -115,9 +121,13 @@ class StoreyChains:
             is_open |= floor.space.are_on_storey(positions, storey, with_stairs=self.climbs)
         return is_open if self.climbs else is_open & floor.without_flights(scenario.clear_radius_m).contains(positions)
 
-    def _by_storey(self, points: Floats) -> tuple[Ints, Bools]:
+    def _count(self, points: Floats, last_links: PlacementGraph) -> Ints:
+        relays, is_reached = self._by_storey(points, last_links)
+        return np.where(is_reached, relays.sum(axis=1), NO_CHAIN)
+
+    def _by_storey(self, points: Floats, last_links: PlacementGraph) -> tuple[Ints, Bools]:
         """Count the relays (n, storeys) of the chain to each position (n, 2), and say whether a chain reaches it."""
         points = pulled_inside(self._sight, points)
-        last = self._last.first_to_see(points, self._fewest_first)
-        is_direct = np.isfinite(self._last.direct_weights(self._base, points))
+        last = last_links.first_to_see(points, self._fewest_first)
+        is_direct = np.isfinite(last_links.direct_weights(self._base, points))
         return self._relays[last] * ((last >= 0) & ~is_direct)[:, None], is_direct | (last >= 0)

@@ -217,7 +217,7 @@ function showTeam(editor, team) {
   if (document.activeElement !== part("count")) field("count").value = String(team.count);
   if (document.activeElement !== part("north")) field("north").value = String(team.north_deg ?? "");
   Object.assign(field("heeds"), { checked: team.heeds, disabled: team.is_slow });
-  const rough = `The shape of the ${editor.draft?.building ? "building" : "floor"} suggests ${team.rough_count}. “How many robots?” in the next step tests that.`;
+  const rough = `Rough answer, not simulated: about ${team.rough_count} robot${team.rough_count === 1 ? "" : "s"}. “How many robots?” in the next step tests that.`;
   setText(part("rough"), team.rough_count ? rough : "");
 }
 

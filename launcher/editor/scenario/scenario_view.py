@@ -11,9 +11,10 @@ from msgspec.structs import replace
 from launcher.describe.scenario_file.ground import Ground
 from launcher.describe.scenario_file.robot_tables import is_outpaced
 from launcher.describe.scenario_file.scenario import Scenario
-from launcher.describe.starter.first_scenario import OpenedScenario
+from launcher.describe.starter.chain_reach import ChainReach
 from launcher.describe.starter.in_the_way import describe_obstruction
 from launcher.describe.starter.kinds import GENERIC, KINDS, OfferedKind
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.places import describe_doors
 from launcher.describe.starter.radios import RADIOS, name_radio
 from launcher.describe.starter.storey_starts import count_starts, describe_shares
@@ -26,7 +27,6 @@ from launcher.editor.scenario.scenario_reading import find_fault, parse_copy, te
 from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, turn_north
 from launcher.editor.storeys.laying import whole_floor
 from launcher.editor.team_choice import offer_team
-from launcher.simulate.sizing.reach import ChainReach
 from planning.environment import Environment
 from protocol.messages import Point
 
@@ -92,7 +92,7 @@ def _read_team(copy: ScenarioCopy, floor: Environment | None) -> DraftTeam:
     if floor is not None:
         with contextlib.suppress(ValueError):  # the scenario's view has the refusal
             file = Path(copy.file)
-            rough = ChainReach(OpenedScenario(file, scenario, Ground(file, floor))).answer_roughly().robots
+            rough = ChainReach(OpenedScenario(file, scenario, Ground(file, floor))).count_roughly()
             warnings += describe_doors(storey_around(floor, base), base, kind), describe_obstruction(floor, base)
         if floor.building is not None and robots.number and (robots.starts or not robots.climbs):
             shares = describe_shares(count_starts(floor.building, robots.starts or (base,) * robots.number))

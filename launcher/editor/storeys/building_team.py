@@ -11,10 +11,11 @@ from msgspec.structs import replace
 
 from launcher.describe.scenario_file.ground import Ground, check_corners
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
-from launcher.describe.starter.building_team import draft_scenario
-from launcher.describe.starter.first_scenario import OpenedScenario, place_team
+from launcher.describe.starter.chain_reach import ChainReach
+from launcher.describe.starter.first_scenario import draft_scenario, place_team
 from launcher.describe.starter.in_the_way import describe_obstruction
 from launcher.describe.starter.kinds import FIELD_COUNT, OfferedKind
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.places import NoRoom, describe_doors, judge_base, judge_start
 from launcher.describe.starter.radios import RADIOS, OfferedRadio
 from launcher.describe.starter.storey_starts import count_starts, describe_shares, with_starts
@@ -25,7 +26,7 @@ from launcher.editor.messages import DraftTeam
 from launcher.editor.storeys.building_draft import BuildingDraft
 from launcher.editor.storeys.laying import stack_draft
 from launcher.editor.team_choice import judge_together, kind_of, offer_team
-from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.rough_answer import answer_roughly
 from planning.environment.building_floor import BuildingFloor
 from protocol.messages import Point
 
@@ -108,7 +109,7 @@ def _choose(
 
         reach = _find_reach(floor, kind, radio, base, suggested)
         assert reach.chains is not None
-        answer = reach.answer_roughly()
+        answer = answer_roughly(reach)
         rough = answer.robots
         count = rough if count is None else count
         warnings += describe_doors(own, base, kind), describe_obstruction(floor, base)

@@ -30,8 +30,7 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """The estimate from the floor's geometry, without any mission."""
 
     robots: int
-    """A first guess of the team's size. It counts the robots of the chains. With links by sight, it adds some robots
-    that go ahead of the person."""
+    """The rough number (:meth:`launcher.describe.starter.chain_reach.ChainReach.count_roughly`)."""
     chain: int
     """The length of the shortest chain that reaches practically all the reachable floor, in robots."""
     reached: tuple[float, ...]
@@ -44,7 +43,7 @@ class RoughAnswer(Struct, frozen=True, kw_only=True):
     """The number of robots that the static chains of all storeys need together, if no robot in a building climbs. A
     single chain needs fewer robots."""
     storeys: tuple[StoreyFacts, ...] | UnsetType = UNSET
-    """The storeys of a building, with the team of the first guess."""
+    """The storeys of a building, with the rough number of robots."""
     routers: int | UnsetType = UNSET
     """The number of the scenario's placed routers. All figures of this answer assume these routers."""
 

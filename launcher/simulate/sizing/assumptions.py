@@ -13,7 +13,7 @@ from launcher.wording import counted, text_of
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.scenario import Scenario
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.opened_scenario import OpenedScenario
     from planning.building import Building
     from planning.environment import Environment
 

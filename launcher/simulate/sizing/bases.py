@@ -17,13 +17,16 @@ import shapely
 from msgspec import structs
 
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
-from launcher.describe.starter.first_scenario import OpenedScenario, place_team
+from launcher.describe.starter.chain_reach import ChainReach
+from launcher.describe.starter.first_scenario import place_team
 from launcher.describe.starter.in_the_way import are_in_the_way
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.storey_ways import storey_around
 from launcher.simulate.sizing.contact import compare_teams, sum_up
-from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.rough_answer import answer_roughly
 from launcher.simulate.sizing.routes import TourRoutes
 from planning.arrays import Ints
+from planning.placements.limited_links import limit_links
 from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
@@ -56,7 +59,7 @@ class BaseSite:
     def __init__(self, opened: OpenedScenario) -> None:
         self.opened = opened
         self.reach = ChainReach(opened)
-        self.rough = self.reach.answer_roughly()
+        self.rough = answer_roughly(self.reach)
         self.routes = TourRoutes(self.reach, opened.scenario)
         self.position: Point = opened.scenario.base.position
         self.in_swing = bool(are_in_the_way(self.reach.floor, np.array([self.position]))[0])
@@ -96,7 +99,7 @@ def find_sites(suggested: BaseSite) -> list[BaseSite]:
             with contextlib.suppress(ValueError):
                 sites.append(BaseSite(move_base(suggested.opened, position, suggested=True)))
                 refused -= 1
-    return sorted(sites, key=lambda site: (site.in_swing, _chain_cost(site.reach.robots)))
+    return sorted(sites, key=lambda site: (site.in_swing, _chain_cost(site.reach.robots_to_range)))
 
 
 def choose_site(tours: Sequence[Sequence[TourResult]]) -> int:
@@ -124,13 +127,14 @@ def _rank_positions(reach: ChainReach, base: Point) -> Iterator[Point]:
     In a building they lie on the storey of the base station, since that is where the team comes in.
     """
     floor = reach.floor
-    spots = reach.spots[reach.robots != NO_CHAIN].round(2)
+    spots = reach.spots[reach.robots_to_range != NO_CHAIN].round(2)
     spots = spots[storey_around(floor, base).contains(spots)]
     at_wall = shapely.dwithin(floor.polygon.boundary, shapely.points(spots), OFF_WALL_M)
     is_clear = ~(at_wall | are_in_the_way(floor, spots))
     positions = spots[is_clear][:MOST_RANKED]
     goals = reach.spots[: 2 * MOST_RANKED]
-    costs = [_chain_cost(reach.graph.relays_to(position, goals)) for position in positions]
+    graph = limit_links(reach.roadmap.graph, reach.roadmap.links)
+    costs = [_chain_cost(graph.relays_to(position, goals)) for position in positions]
     yield from ((x, y) for x, y in positions[np.argsort(costs, kind="stable")].tolist())
 
 

@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING, Final
 from agents.core.naming import PERSONS, Naming
 from launcher.describe.scenario_file.radio_table import MOST_ROUTERS
 from launcher.simulate.sizing.answer import TeamMix
+from launcher.simulate.sizing.router_plan import RouterPlanner
 from launcher.wording import counted
 
 if TYPE_CHECKING:
-    from launcher.simulate.sizing.reach import ChainReach
+    from launcher.describe.starter.chain_reach import ChainReach
 
 MOST_MIXED: Final = 3
 """Greatest number of robots in a mix. A longer chain of robots lags behind the person so often that it saves no
@@ -22,7 +23,7 @@ router."""
 @lru_cache(maxsize=1)
 def find_mixes(reach: ChainReach, aim: float) -> tuple[TeamMix, ...]:
     """Find the fewest routers that reach the aim with 0, 1, 2… robots. Each further robot has to save a router."""
-    planner = reach.plan_routers()
+    planner = RouterPlanner(reach)
     mixes = list[TeamMix]()
     for robots in range(MOST_MIXED + 1):
         plan = planner.reach_aim(robots, aim)
@@ -31,8 +32,8 @@ def find_mixes(reach: ChainReach, aim: float) -> tuple[TeamMix, ...]:
     return tuple(mixes)
 
 
-def describe_mixes(mixes: Sequence[TeamMix], aim: float, whole: str, naming: Naming = PERSONS) -> str:
-    """Describe the mixes that have routers; empty if the base station suffices.
+def describe_mixes(mixes: Sequence[TeamMix], robots: int, aim: float, whole: str, naming: Naming = PERSONS) -> str:
+    """Describe the mixes in which routers replace some of the answer's ``robots``; empty if there are none.
 
     ``whole`` is the word "floor" or "building".
     """
@@ -42,7 +43,7 @@ def describe_mixes(mixes: Sequence[TeamMix], aim: float, whole: str, naming: Nam
     teams = [
         f"{counted(mix.routers, 'router')} and {counted(mix.robots, 'robot') if mix.robots else 'no robot'}"
         for mix in mixes
-        if mix.routers
+        if mix.routers and mix.robots < robots
     ]
     text = f"With routers placed beforehand, not simulated: {', or '.join(teams)}, are expected to cover {share}."
     return f"{text} Routers do not locate {naming.the}. `sightline place` says where they go." if teams else ""

@@ -13,7 +13,7 @@ from launcher.review.pages.templating import render
 from launcher.simulate.evaluation.floor_picture import picture_floor, starts_of
 from launcher.simulate.sizing.assumptions import list_assumptions
 from launcher.simulate.sizing.contact import UNSEEN_S
-from launcher.simulate.sizing.reach import PASSED_M
+from launcher.simulate.sizing.routes import PASSED_M
 from launcher.simulate.sizing.sentences import describe_gain, describe_weak_place, name_whole, percent, span_of
 from launcher.wording import counted
 from planning.map_files.text_file import split_level

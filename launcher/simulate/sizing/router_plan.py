@@ -30,8 +30,7 @@ from planning.placements.limited_links import link_positions
 from planning.world.doorways import NARROWEST_M, find_doors
 
 if TYPE_CHECKING:
-    from agents.policies.roadmap import Roadmap
-    from launcher.describe.scenario_file.scenario import Scenario
+    from launcher.describe.starter.chain_reach import ChainReach
     from planning.arrays import Bools, Floats, Ints
     from protocol.messages import Point
 
@@ -86,16 +85,14 @@ class RouterPlanner:
     """The tables from which the plans for all mixes of robots and routers on one floor follow.
 
     Args:
-        scenario: gives the kind of robots, and the persons. Its routers and the number of its robots count only for
-            :meth:`judge_team`.
-        roadmap: the roadmap of that scenario.
-        spots: (n, 2), in metres in the map frame: points that are spread evenly over the person's floor.
+        reach: the floor and its spots. Its scenario gives the kind of robots, and the persons. The routers and the
+            number of the robots count only for :meth:`judge_team`.
     """
 
-    def __init__(self, scenario: Scenario, roadmap: Roadmap, spots: Floats) -> None:
-        self._scenario = scenario
-        self._roadmap = roadmap
-        self._spots = spots
+    def __init__(self, reach: ChainReach) -> None:
+        self._scenario = scenario = reach.scenario
+        self._roadmap = roadmap = reach.roadmap
+        self._spots = reach.spots
         # The team's planners grow the walls by the pose error, so two walls can merge into one.
         self._drawn = roadmap.briefing.radio.nominal_links(roadmap.world.free)
         paces = [scenario.robots.speed_m_s / one.speed_m_s for one in scenario.persons.values() if not one.heeds]

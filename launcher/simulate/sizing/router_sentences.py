@@ -1,4 +1,4 @@
-"""The coverage of a team in words. ``new``, ``map`` and ``place`` all print these sentences."""
+"""The coverage of a team in words. ``place`` prints these sentences, and so do ``new`` and ``map`` for routers."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from launcher.wording import counted, text_of
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.scenario import Scenario
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.opened_scenario import OpenedScenario
     from launcher.simulate.sizing.router_facts import RouterProposal
     from launcher.simulate.sizing.router_plan import RouterPlan
     from planning.environment import Environment

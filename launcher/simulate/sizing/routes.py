@@ -2,19 +2,20 @@
 
 Every tour begins at the person's start, so a fixed short time would never see the far end of a large floor. A tour
 therefore consists of whole legs, however long they are. Each goal is drawn evenly from the floor that no earlier leg
-has passed. The first goal of the first tour is the hardest. Of the spots that need the whole chain of the rough answer,
-it is the farthest.
+has passed. The first goal of the first tour is the hardest. Of the spots at which a robot needs the longest chain
+to see the person, it is the farthest.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import TYPE_CHECKING, Final
 
 import numpy as np
 
+from launcher.describe.scenario_file.team_reach import shortest_chain, tally_shares
 from planning.arrays import Bools, Floats
 from planning.building_limits import STAIRS_M_S
 from planning.environment.building_floor import RIDE_M
@@ -23,7 +24,7 @@ from planning.trees.deployment import NO_CHAIN
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.person_tables import Agent
     from launcher.describe.scenario_file.scenario import Scenario
-    from launcher.simulate.sizing.reach import ChainReach
+    from launcher.describe.starter.chain_reach import ChainReach
     from planning.space import Space
     from protocol.messages import Point
 
@@ -33,6 +34,9 @@ has little weight."""
 
 PAUSE_S: Final = 2.0
 """The person's rest at each goal."""
+
+PASSED_M: Final = 3.0
+"""A tour covers the floor that is in sight of its path, up to this distance from the path."""
 
 
 @dataclass(frozen=True)
@@ -61,7 +65,8 @@ class TourRoutes:
         self._persons = {name: one for name, one in scenario.persons.items() if not one.stays_with}
         self._robots_m_s = min(one.robots.speed_m_s for one in scenario.by_robot.values())
         self._rng = np.random.default_rng(scenario.seed)
-        self._chained = (reach.robots != NO_CHAIN) & (reach.robots <= reach.answer_roughly().chain)
+        needed = reach.robots_to_range
+        self._chained = (needed != NO_CHAIN) & (needed <= shortest_chain(tally_shares(needed)))
         self._passed = np.zeros(len(reach.spots), dtype=np.bool_)
         self._tours: list[dict[str, TourRoute]] = []
 
@@ -100,7 +105,7 @@ class TourRoutes:
         while self._walk_s(person, len(goals), length_m) < LEAST_S:
             goal = reach.spots[self._choose(here, allowed)]
             path = reach.walks.path(here, goal)
-            self._passed |= reach.passed_by([path])
+            self._passed |= find_passed(reach, [path])
             goals.append((float(goal[0]), float(goal[1])))
             here = goal
             length_m = length_m + measure_walk_m(reach.floor.space, person, path)
@@ -110,11 +115,27 @@ class TourRoutes:
         """Choose the next goal of a person at a position (2,), among the allowed spots (n,)."""
         reach = self._reach
         if not self._passed.any():
-            return int(np.lexsort((reach.walks.lengths(here, reach.spots), reach.robots, self._chained))[-1])
+            return int(np.lexsort((reach.walks.lengths(here, reach.spots), reach.robots_to_range, self._chained))[-1])
         if self._passed[allowed].all():  # the whole floor is covered, so begin to cover it again
-            self._passed = reach.passed_by([here[None]])
+            self._passed = find_passed(reach, [here[None]])
         left = allowed & ~self._passed
         return int(self._rng.choice(np.flatnonzero(left if left.any() else allowed)))
+
+
+def find_passed(reach: ChainReach, paths: Iterable[Sequence[Point] | Floats]) -> Bools:
+    """Return which spots of ``reach`` the paths cover, (n,) bool.
+
+    Each path is (m, 2) in metres, and may stay at one position.
+    """
+    passed = np.zeros(len(reach.spots), dtype=np.bool_)
+    for corners in (piece for path in paths for piece in reach.floor.space.split(path)):
+        along_m = np.append(0.0, np.cumsum(np.hypot(*np.diff(corners, axis=0).T)))
+        steps_m = np.append(np.arange(0.0, along_m[-1], PASSED_M / 6.0), along_m[-1])
+        for step in np.column_stack([np.interp(steps_m, along_m, axis) for axis in corners.T]):
+            near = np.flatnonzero(~passed & (np.hypot(*(reach.spots - step).T) <= PASSED_M))
+            if len(near):
+                passed[near] = reach.floor.line_of_sight(step, reach.spots[near])
+    return passed
 
 
 def measure_walk_m(space: Space, person: Agent, path: Floats) -> float:

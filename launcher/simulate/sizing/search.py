@@ -20,6 +20,7 @@ from msgspec import structs
 
 from launcher.describe.scenario_file.robot_tables import MOST_ROBOTS
 from launcher.describe.scenario_file.scenario import ScenarioFault
+from launcher.describe.scenario_file.team_reach import shortest_chain
 from launcher.simulate.sizing.allocation import LEAST_TOURS, TourAllocation, recommend, suffices
 from launcher.simulate.sizing.answer import BasePlace, SizeAnswer, TourResult, UnfinishedTour
 from launcher.simulate.sizing.bases import BaseSite, choose_site, find_sites, may_try_others
@@ -29,9 +30,10 @@ from launcher.simulate.sizing.in_frame import locate
 from launcher.simulate.sizing.mixes import describe_mixes, find_mixes
 from launcher.simulate.sizing.purchase import explain_order, state_order
 from launcher.simulate.sizing.radio_load import judge_load
-from launcher.simulate.sizing.reach import shortest_chain
 from launcher.simulate.sizing.remedies import find_remedies
-from launcher.simulate.sizing.sentences import explain_answer, name_whole, state_answer
+from launcher.simulate.sizing.rough_answer import describe_storeys
+from launcher.simulate.sizing.routes import TourRoute, find_passed
+from launcher.simulate.sizing.sentences import compare_with_rough, explain_answer, name_whole, state_answer
 from launcher.simulate.sizing.spare_team import VICTIMS, SpareTrials
 from launcher.simulate.sizing.tours import prepare_team, rehearse_tour, run_tour
 from launcher.simulate.sizing.weak_places import find_weak_places
@@ -40,15 +42,14 @@ from launcher.simulate.workers.machines import THIS_MACHINE, Machines, MachinesL
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.preparation import Preparation
-    from launcher.describe.starter.first_scenario import OpenedScenario
-    from launcher.simulate.sizing.routes import TourRoute
+    from launcher.describe.starter.opened_scenario import OpenedScenario
     from planning.arrays import Bools
 
 TELL_S: Final = 0.5
 """Time between two reports of progress."""
 
 MOST_SPARE: Final = 6
-"""The largest team that is tried has twice the robots of the first guess, plus this number."""
+"""The largest team that is tried has twice the rough number of robots, plus this number."""
 
 LOADING_S: Final = 300.0
 """Longest wait for the first tours to get under way. A fresh worker of a cluster compiles its kernels meanwhile."""
@@ -214,12 +215,9 @@ class SizeSearch:
         # goals of a person who waits for the team.
         waits = any(person.heeds for person in scenario.persons.values())
         least = min(max(1, rough.chain if waits else shortest_chain(rough.reached, aim)), MOST_ROBOTS)
-        # A link by sight breaks without warning. So a team needs its complete chains, and a robot that goes ahead.
-        guess = rough.persons * max(rough.chain, rough.standing or 0) + 1
-        if scenario.radio.links == "radio":
+        if scenario.radio.links == "radio" and not waits:
             # Chains are planned with a reserve of signal, so one robot fewer may still keep contact.
-            guess = rough.persons * least
-            least = least if waits else max(1, least - 1)
+            least = max(1, least - 1)
 
         carried = sum(one.position is None for one in scenario.routers.values())
         # With carried routers, smaller teams are tried too, because only tours show how much these routers help.
@@ -227,7 +225,7 @@ class SizeSearch:
         sizes = range(least, min(2 * rough.robots + MOST_SPARE, MOST_ROBOTS) + 1)
 
         self._site = site
-        self._allocation = TourAllocation(guess, sizes, aim, self._teams)
+        self._allocation = TourAllocation(rough.robots, sizes, aim, self._teams)
         self._spares = SpareTrials(aim, MOST_ROBOTS)
 
     # --- Choosing the next tour
@@ -364,7 +362,7 @@ class SizeSearch:
 
         for one in own:
             if (site, robots, one.tour) not in self._passed:
-                self._passed[site, robots, one.tour] = site.reach.passed_by(one.paths)
+                self._passed[site, robots, one.tour] = find_passed(site.reach, one.paths)
         passed = np.any([self._passed[site, robots, one.tour] for one in own], axis=0)
 
         answer = structs.replace(
@@ -405,19 +403,19 @@ class SizeSearch:
 
     def _worded(self, answer: SizeAnswer) -> SizeAnswer:
         naming = self.opened.scenario.naming
-        answer = structs.replace(answer, storeys=self.reach.describe_storeys(answer.robots))
+        answer = structs.replace(answer, storeys=describe_storeys(self.reach, answer.robots))
         answer = structs.replace(answer, remedies=tuple(find_remedies(answer, self.opened.scenario)))
         if self.opened.scenario.map is not None:
             mixes = find_mixes(self.reach, answer.aim)
-            in_words = describe_mixes(mixes, answer.aim, name_whole(answer.rough), naming)
+            in_words = describe_mixes(mixes, answer.robots, answer.aim, name_whole(answer.rough), naming)
             answer = structs.replace(answer, mixes=mixes, with_routers=in_words)
         remarks = tuple(explain_answer(answer, self.opened.scenario))
         if not answer.teams:
             return structs.replace(answer, headline=state_answer(answer, naming), remarks=remarks)
         headline = f"{state_order(answer, naming)} {state_answer(answer, naming)}"
-        return structs.replace(
-            answer, headline=headline, remarks=(*filter(None, [self._trouble]), *explain_order(answer), *remarks)
-        )
+        comparison = compare_with_rough(answer, self._given.rough.robots, is_moved=answer.base != self._given.position)
+        remarks = (*filter(None, [self._trouble]), comparison, *explain_order(answer), *remarks)
+        return structs.replace(answer, headline=headline, remarks=remarks)
 
     def _progress(self, pool: _Pool) -> float:
         done = 0.0

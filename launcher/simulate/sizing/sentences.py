@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Final
 
 from agents.core.naming import PERSONS, Naming
 from agents.core.wording import describe_place
+from launcher.describe.starter.chain_reach import state_rough
 from launcher.describe.starter.in_the_way import SWING_M
 from launcher.describe.starter.kinds import WALKING_M_S
 from launcher.describe.starter.storey_starts import describe_shares
@@ -68,35 +69,27 @@ def describe_gain(gain: TeamGain) -> str:
     return " to ".join(ends)
 
 
-def state_rough(rough: RoughAnswer) -> str:
-    """The rough answer in one sentence."""
-    return f"Rough answer, not simulated: about {counted(rough.robots, 'robot')}."
-
-
 def explain_rough(rough: RoughAnswer, naming: Naming = PERSONS) -> Iterator[str]:
     """Explain where the rough answer comes from, and what no team can do on this floor."""
     chain = rough.chain
     reached = rough.reached
     moving = "a moving agent" if naming.robots else "a walking person"
 
-    if rough.standing:
+    if rough.standing and rough.robots > rough.persons * rough.standing:
         each = f" Each of the {rough.persons} {naming.noun}s may need as many." if rough.persons > 1 else ""
-        rule = ""
-        if rough.robots > rough.persons * rough.standing:
-            rule = f" As a rule of thumb, {moving} needs one more on each."
-        elif rough.robots < rough.persons * rough.standing:
-            rule = f" But no single chain has more than {chain}, and storeys can share robots where links pass floors."
         yield (
             f"Static chains reach {percent(reached[-1])} of the building with {counted(rough.standing, 'robot')}, "
-            f"if each storey has its own.{each}{rule}"
+            f"if each storey has its own.{each} As a rule of thumb, {moving} needs one more on each."
         )
     elif not chain:
         yield f"The base station itself reaches {percent(reached[0])} of the {name_whole(rough)}."
     else:
         fewer = f", and a chain of {chain - 1} reaches" if chain > 1 else ", and the base station alone reaches"
         each = f"Each of the {rough.persons} {naming.noun}s may need such a chain. " if rough.persons > 1 else ""
-        ahead = rough.robots - rough.persons * chain
-        rule = f"As a rule of thumb, {moving} needs {ahead} more to go ahead." if ahead > 0 else ""
+        rule = ""
+        if (more := rough.robots - rough.persons * chain) > 0:
+            ahead = f"As a rule of thumb, {moving} needs {more} more to go ahead."
+            rule = "Each storey needs a robot of its own." if rough.standing else ahead
         yield (
             f"A static chain of {counted(chain, 'robot')} reaches {percent(reached[chain])} of the "
             f"{name_whole(rough)}{fewer} {percent(reached[chain - 1])}. {each}{rule}"
@@ -145,7 +138,7 @@ def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts], naming: Naming) 
 def state_answer(answer: SizeAnswer, naming: Naming = PERSONS) -> str:
     """State the contact of the recommended team, and that of a larger one."""
     if not answer.teams:
-        return state_rough(answer.rough) + _state_unfinished(answer)
+        return state_rough(answer.rough.robots, answer.rough.routers or 0) + _state_unfinished(answer)
 
     team, *larger = (one for one in answer.teams if one.robots >= answer.robots)
     best = find_best(answer.teams, answer.aim)
@@ -185,6 +178,25 @@ def _state_unfinished(answer: SizeAnswer) -> str:
         for one in longest.values()
     ]
     return f" In a first simulation, {', and '.join(parts)}. The rest of a tour is usually harder." if parts else ""
+
+
+def compare_with_rough(answer: SizeAnswer, rough: int, *, is_moved: bool) -> str:
+    """Say whether the tours bear out the ``rough`` number of robots, which ``map``, ``new`` and ``check`` have printed.
+
+    ``is_moved`` says that the tours had the base station at another position than that number assumes.
+    """
+    where = ", which is for the base station's first position" if is_moved else ""
+    subject = f"the rough answer of about {counted(rough, 'robot')}{where}"
+    enough = [team.robots for team in answer.teams if suffices(team, answer.aim)]
+    too_few = [team.robots for team in answer.teams if team.robots >= rough and not suffices(team, answer.aim)]
+
+    if enough and enough[0] == rough:
+        return f"These tours agree with {subject}."
+    if enough and enough[0] < rough:
+        return f"These tours differ from {subject}: {counted(enough[0], 'robot')} reached the aim."
+    if too_few:
+        return f"These tours differ from {subject}: {counted(too_few[0], 'robot')} missed the aim."
+    return f"No tour has tested {subject}."
 
 
 def explain_answer(answer: SizeAnswer, scenario: Scenario) -> Iterator[str]:

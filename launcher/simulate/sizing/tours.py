@@ -15,18 +15,18 @@ from agents.mission import Mission, Scripted
 from launcher.describe.scenario_file.drivers import check_virtual, checked_policy
 from launcher.describe.scenario_file.fault_timetable import Kill, Timetable
 from launcher.describe.scenario_file.preparation import Preparation, kernel_parts, make_mission, prepare
+from launcher.describe.starter.chain_reach import find_chains
 from launcher.describe.starter.storey_starts import with_starts
 from launcher.kernels import warm_up
 from launcher.review.judging.report import Metrics, measure
 from launcher.simulate.sizing.answer import Death, LostContact, TourResult, UnfinishedTour
 from launcher.simulate.sizing.contact import APART_S
-from launcher.simulate.sizing.reach import find_chains
 from launcher.simulate.sizing.routes import PAUSE_S, TourRoute
 from launcher.simulate.virtual_team.simulation import SimulatedTeam, simulate
 from planning.space import Space
 
 if TYPE_CHECKING:
-    from launcher.describe.starter.first_scenario import OpenedScenario
+    from launcher.describe.starter.opened_scenario import OpenedScenario
     from launcher.review.trace.mission_trace import MissionTrace, Trail
     from planning.arrays import Floats
     from protocol.messages import Point

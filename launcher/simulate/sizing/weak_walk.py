@@ -15,7 +15,7 @@ from planning.trees.deployment import NO_CHAIN
 
 if TYPE_CHECKING:
     from launcher.describe.scenario_file.scenario import Scenario
-    from launcher.simulate.sizing.reach import ChainReach
+    from launcher.describe.starter.chain_reach import ChainReach
     from launcher.simulate.sizing.router_plan import RouterPlan
     from planning.arrays import Floats
 
@@ -73,7 +73,7 @@ def _find_weakest(reach: ChainReach, plan: RouterPlan) -> list[Floats]:
     rooms = reach.floor.rooms
     left = reach.walks.environment.contains(spots)
     if plan.robots:  # a scenario with robots is refused for a goal that no chain reaches
-        left &= reach.robots != NO_CHAIN
+        left &= reach.robots_to_range != NO_CHAIN
     weakest = list["Floats"]()
     taken = []
     for row in np.lexsort((-cdist(spots, plan.members).min(axis=1), plan.values)):

@@ -62,8 +62,8 @@ def test_a_bare_map_is_simulated_and_the_choices_stay_out_of_the_json() -> None:
     Path("hall.json").write_text(HALL)
     done = sightline("simulate", "hall.json", "--duration", "2", "--json")
     (mission,) = json.loads(done.stdout)["missions"]
-    assert (mission["robots"], mission["failures"]) == (6, [])
-    assert "Chosen: 6 robots" in done.stderr
+    assert (mission["robots"], mission["failures"]) == (1, [])
+    assert "Chosen: 1 robot " in done.stderr
 
 
 def test_a_file_that_is_meant_as_a_map_gets_the_advice_for_maps() -> None:

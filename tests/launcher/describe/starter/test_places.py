@@ -10,8 +10,9 @@ import shapely.affinity
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.scenario_file.starts import checked_starts
-from launcher.describe.starter.first_scenario import OpenedScenario, read_bare_map, start_scenario
+from launcher.describe.starter.first_scenario import read_bare_map, start_scenario
 from launcher.describe.starter.kinds import GENERIC, KINDS, OfferedKind
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.places import describe_doors, judge_base, judge_start
 from planning.environment import Environment
 from tests.launcher.describe.starter.floors import floor_of, offices

@@ -13,8 +13,9 @@ import shapely
 
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.describe.scenario_file.scenario import read_scenario
+from launcher.describe.starter.chain_reach import ChainReach
 from launcher.describe.starter.first_scenario import open_scenario
-from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.router_plan import RouterPlanner
 from launcher.simulate.sizing.weak_walk import with_weak_walk
 from tests.launcher.command_line import refusal, sightline
 
@@ -115,16 +116,16 @@ def write_team(routers: str) -> ChainReach:
 
 @pytest.mark.long
 def test_a_router_without_a_route_covers_nothing() -> None:
-    alone = write_team("").plan_routers().judge_team().coverage
+    alone = RouterPlanner(write_team("")).judge_team().coverage
     assert 0.25 < alone < 0.5  # the first room, and what its door shows of the others
-    assert write_team("routers.far.position = [19.5, 3.5]").plan_routers().judge_team().coverage == alone
+    assert RouterPlanner(write_team("routers.far.position = [19.5, 3.5]")).judge_team().coverage == alone
     assert "leaves out 1 router" in run("map team.toml")
 
 
 @pytest.mark.long
 def test_the_goals_lie_where_the_base_station_cannot_see_and_the_mission_lasts_until_the_last() -> None:
     reach = write_team("")
-    scenario = with_weak_walk(read_scenario(Path("team.toml")), reach, reach.plan_routers().judge_team())
+    scenario = with_weak_walk(read_scenario(Path("team.toml")), reach, RouterPlanner(reach).judge_team())
     goals = scenario.agent.goals
     assert len(goals) == 3 and [*goals] == sorted(goals) and goals[-1][0] > 19.0
     assert not any(ROOMS.contains(shapely.LineString([(1.0, 2.0), goal])) for goal in goals)

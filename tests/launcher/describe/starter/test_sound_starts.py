@@ -19,8 +19,9 @@ from scipy.sparse.csgraph import connected_components
 from agents.mission import brief
 from launcher.describe.scenario_file.preparation import make_mission, prepare
 from launcher.describe.scenario_file.starts import checked_starts
-from launcher.describe.starter.first_scenario import OpenedScenario, open_scenario, read_bare_map, start_scenario
+from launcher.describe.starter.first_scenario import open_scenario, read_bare_map, start_scenario
 from launcher.describe.starter.kinds import GENERIC
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.radios import RADIOS
 from launcher.describe.starter.storey_starts import with_starts
 from launcher.simulate.evaluation.floors import read_floor

@@ -10,10 +10,12 @@ import numpy as np
 import pytest
 from msgspec import structs
 
-from launcher.describe.starter.first_scenario import OpenedScenario, open_scenario
+from launcher.describe.starter.chain_reach import ChainReach
+from launcher.describe.starter.first_scenario import open_scenario
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.simulate.sizing.answer import LostContact
-from launcher.simulate.sizing.reach import ChainReach
-from launcher.simulate.sizing.routes import TourRoutes
+from launcher.simulate.sizing.rough_answer import answer_roughly
+from launcher.simulate.sizing.routes import TourRoutes, find_passed
 from launcher.simulate.sizing.weak_places import find_weak_places
 from planning.environment import Environment
 from planning.environment.named_rooms import Room
@@ -34,7 +36,7 @@ def open_floor(folder: Path, outer: list[list[float]], base: list[float], robots
 
 
 def test_the_base_station_reaches_all_but_the_shadow_of_a_corner(tmp_path: Path) -> None:
-    rough = ChainReach(open_floor(tmp_path, CORNER, [1.0, 2.0])).answer_roughly()
+    rough = answer_roughly(ChainReach(open_floor(tmp_path, CORNER, [1.0, 2.0])))
     # The person's centre keeps 0.2 m from the walls. The shadow lies above the line from (1, 2) through (7, 4).
     floor_m2 = 9.6 * 3.6 + 2.6 * 6.0
     shadow_m2 = 2.6 * (9.8 - 4.5)
@@ -52,7 +54,7 @@ def test_a_room_that_robots_cannot_enter_or_see_is_reached_by_no_chain(tmp_path:
     opened = open_floor(tmp_path, outer, [1.0, 2.0], "radius_m = 0.4")
     reach = ChainReach(opened)
     scenario = opened.scenario
-    assert reach.answer_roughly().reached[-1] == pytest.approx(0.5, abs=0.02)
+    assert answer_roughly(reach).reached[-1] == pytest.approx(0.5, abs=0.02)
     heeding = TourRoutes(reach, structs.replace(scenario, agent=structs.replace(scenario.agent, heeds=True)))
     assert max(x for tour in range(2) for x, _ in heeding[tour]["agent"].goals) < 8.0
     assert max(x for x, _ in TourRoutes(reach, scenario)[0]["agent"].goals) > 10.0
@@ -68,7 +70,7 @@ def test_tours_go_to_the_far_end_however_long_that_takes_and_cover_the_floor(tmp
     assert first.seconds == pytest.approx(3.0 + first.length_m / 1.3)
     # A walk to x = 50 passes 3 m more of its own corridor, and nothing of the other, which is 2 m away behind a wall.
     floor_m2 = 2 * 99.6 * 1.6 + 1.6 * 1.4
-    assert reach.passed_by([[(0.5, 1.0), (50.0, 1.0)]]).mean() == pytest.approx(52.8 * 1.6 / floor_m2, abs=0.01)
+    assert find_passed(reach, [[(0.5, 1.0), (50.0, 1.0)]]).mean() == pytest.approx(52.8 * 1.6 / floor_m2, abs=0.01)
 
 
 def test_a_tour_depends_only_on_seed_and_number(tmp_path: Path) -> None:
@@ -77,7 +79,7 @@ def test_a_tour_depends_only_on_seed_and_number(tmp_path: Path) -> None:
     one, same, other = (TourRoutes(reach, structs.replace(opened.scenario, seed=seed)) for seed in (1, 1, 2))
     assert [one[0], one[1]][1] == same[1] != other[1]
     goals = np.array([opened.scenario.agent.start, *one[0]["agent"].goals])
-    assert reach.passed_by(reach.walks.path(*pair) for pair in pairwise(goals)).all()
+    assert find_passed(reach, (reach.walks.path(*pair) for pair in pairwise(goals))).all()
 
 
 def test_breaks_on_two_sides_of_a_wall_are_two_places_and_the_costlier_comes_first() -> None:

@@ -13,10 +13,11 @@ from typer.testing import CliRunner
 
 import launcher
 from launcher.cli import app
+from launcher.describe.starter.chain_reach import ChainReach
 from launcher.describe.starter.first_scenario import open_scenario
-from launcher.simulate.sizing.reach import ChainReach
+from launcher.simulate.sizing.rough_answer import answer_roughly
 from launcher.simulate.sizing.router_facts import state_proposal
-from launcher.simulate.sizing.router_plan import RouterPlan
+from launcher.simulate.sizing.router_plan import RouterPlan, RouterPlanner
 from launcher.simulate.sizing.router_sentences import explain_links
 from launcher.simulate.sizing.router_sites import _walk_along, find_router_sites
 from planning.environment import Environment
@@ -109,7 +110,7 @@ def test_the_printed_lines_give_the_promised_coverage_under_the_simulated_radio(
 
 def test_each_mix_of_size_is_the_smallest_that_place_finds_enough():
     answer = run("size team.toml --time 0 --json")
-    planner = ChainReach(open_scenario("team.toml")).plan_routers()
+    planner = RouterPlanner(ChainReach(open_scenario("team.toml")))
     assert (
         len(answer["mixes"]) > 1 and f"{answer['mixes'][0]['routers']} routers and no robot" in answer["with_routers"]
     )
@@ -125,10 +126,10 @@ def test_check_plan_and_size_count_alike(more):
     plan = run("plan team.toml --json")
     assert f"[35, 5] needs {plan['relays_needed']} robots" in checked
     reach = ChainReach(open_scenario("team.toml"))
-    share = f"about {int(100.0 * reach.answer_roughly().reached[1])} %"
-    assert (f"to reach {share} of the floor" if "hall" in more else f"{share} with the person in sight") in checked
+    share = f"about {int(100.0 * answer_roughly(reach).reached[1])} %"
+    assert f"to reach {share} of the floor" in checked
     assert ("2 carried routers" in checked) == ("nodes" in more)
-    for robots, row in zip(*np.unique(reach.robots, return_index=True), strict=True):
+    for robots, row in zip(*np.unique(reach.robots_to_range, return_index=True), strict=True):
         x, y = reach.spots[row]
         assert run(f"plan team.toml --agent {x},{y} --json")["relays_needed"] == robots
 
@@ -159,7 +160,7 @@ def test_in_a_building_the_lines_name_their_storeys():
 @pytest.mark.parametrize(("wall_db", "is_needed"), [(40, True), (2, False)])
 def test_a_door_on_a_link_is_needed_only_if_a_wall_in_its_place_would_cut_the_link(wall_db, is_needed):
     Path("team.toml").write_text(SCENARIO.replace("wall_db = 20", f"wall_db = {wall_db}"))
-    planner = ChainReach(open_scenario("team.toml")).plan_routers()
+    planner = RouterPlanner(ChainReach(open_scenario("team.toml")))
     plan = replace(planner.place(0, 0), members=np.array([(4.0, 1.5), (8.0, 1.5), (8.0, 5.0)]), parents=(0, 1))
     assert planner.find_needed_doors(plan) == [[pytest.approx(DOORS[0], abs=0.05)] * is_needed, []]
 

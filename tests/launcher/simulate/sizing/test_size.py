@@ -25,7 +25,8 @@ import maps
 from launcher.cli import app
 from launcher.commands.size import _progress_bar
 from launcher.describe.scenario_file.scenario import ScenarioFault
-from launcher.describe.starter.first_scenario import OpenedScenario, open_scenario
+from launcher.describe.starter.first_scenario import open_scenario
+from launcher.describe.starter.opened_scenario import OpenedScenario
 from launcher.describe.starter.radios import RADIOS
 from launcher.simulate.sizing.answer import Death, LostContact, TourResult
 from launcher.simulate.sizing.bases import BaseSite, find_sites, move_base
@@ -155,6 +156,7 @@ def test_the_table_of_the_report_has_both_neighbours_and_the_team_that_survives(
         "3": "100 %",
         "3, one dies": "survives: in 4 tours, contact was lost for up to 0 s after the death, and held for 100 % of "
         "the rest",
+        "4": "100 %",  # the rough number, with which the search begins
     }
     assert rows("--teams", "3x2") == {
         "2": "not judged: a static chain of 2 reaches 100 % of the floor",

@@ -19,7 +19,7 @@ from launcher.simulate.sizing.budget import TimeBudget
 from launcher.simulate.sizing.contact import bound_loss, sum_up
 from launcher.simulate.sizing.radio_load import judge_load
 from launcher.simulate.sizing.remedies import find_remedies
-from launcher.simulate.sizing.sentences import explain_answer, state_answer
+from launcher.simulate.sizing.sentences import compare_with_rough, explain_answer, state_answer
 from launcher.simulate.sizing.spare_team import SpareTrials
 
 TOUR_S = 60.0
@@ -143,6 +143,22 @@ def test_neither_one_lucky_tour_nor_a_person_who_waits_for_ever_makes_the_answer
     held = [tour_with(5, tour, pace=0.1, stalled=True) for tour in range(2)]
     assert said(held + tried).startswith("6 robots keep contact 98 %")
     assert "did not get to the end of the tour" in said(held)
+
+
+@pytest.mark.parametrize(
+    ("lost_s", "expected"),
+    [
+        ({2: 20.0, 3: 1.0}, "These tours agree with the rough answer of about 3 robots."),
+        ({2: 1.0, 3: 1.0}, "These tours differ from the rough answer of about 3 robots: 2 robots reached the aim."),
+        ({3: 20.0, 4: 1.0}, "These tours differ from the rough answer of about 3 robots: 3 robots missed the aim."),
+        ({2: 20.0, 6: 1.0}, "No tour has tested the rough answer of about 3 robots."),
+    ],
+)
+def test_the_answer_says_whether_the_tours_bear_out_the_rough_number(lost_s: dict[int, float], expected: str) -> None:
+    tours = [tour_with(robots, 0, (10.0, seconds)) for robots, seconds in lost_s.items()]
+    rough = RoughAnswer(robots=3, chain=3, reached=(0.2, 0.5, 0.8, 1.0), walkable=1.0, persons=1)
+    answer = SizeAnswer(kind="simulated", robots=max(lost_s), aim=AIM, rough=rough, teams=sum_up(tours))
+    assert compare_with_rough(answer, 3, is_moved=False) == expected
 
 
 def test_a_tour_counts_only_after_the_earlier_ones() -> None:

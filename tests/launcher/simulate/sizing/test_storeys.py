@@ -99,7 +99,7 @@ def test_new_writes_a_sound_scenario_for_the_map_of_a_building(tmp_path: Path) -
     starts = tomllib.loads((tmp_path / "made/house.toml").read_text())["robots"]["starts"]
     for storey, arrival in (("high", (8, 1)), ("roof", (11, 5))):
         own = [start[:2] for start in starts if start[2] == storey]
-        assert len(own) >= 2 and all(1.0 < math.dist(start, arrival) < 3.5 for start in own)
+        assert len(own) == 1 and all(1.0 < math.dist(start, arrival) < 3.5 for start in own)
     assert may_try_others(open_scenario(str(tmp_path / "made/house.toml")))
     assert may_try_others(open_scenario(str(tmp_path / "house.json")))
     assert "is sound" in run("check", tmp_path / "made/house.toml")
