@@ -70,6 +70,11 @@ def read_places(named: str, base: str | None, agents: Sequence[str]) -> PlanPlac
         raise ScenarioFault(f"{file}: the scenario has no map to plan on; name a map instead")
     if scenario.storeys or scenario.stairs or scenario.lifts:
         raise refuse_building(file)
+    if scenario.zones:
+        raise ScenarioFault(
+            f"{file} has zones, and plan uses the thesis' methods, which know none; name the map instead, or ask "
+            "sightline size about this scenario"
+        )
 
     position = scenario.base.position if base is None else read_point(base, "--base")
     if not given or given[0][0]:

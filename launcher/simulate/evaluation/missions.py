@@ -98,6 +98,8 @@ class Cell:
         if ready.casting.true_floor is not None:  # a team that knows everything also knows the true floor
             roadmap = roadmap.on(FloorWorld(ready.true_floor, roadmap.world.anchor))
         slowest_m_s = min(one.robots.speed_m_s for one in ready.scenario.by_robot.values())
+        # The search gives a robot one speed everywhere, and its paths have to be permitted in every speed zone.
+        slowest_m_s = min([slowest_m_s, *roadmap.world.zones.slow])
         true_radio = ready.casting.truth.scenery.true_radio(ready.mission.radio)
         by_radio = RadioLinks(true_radio, true_radio.known, KEPT) if true_radio.links == "radio" else None
         return Hindsight(roadmap.graph, slowest_m_s, roadmap.links.max_length_m, by_radio)

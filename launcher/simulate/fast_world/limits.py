@@ -32,6 +32,7 @@ def check_scenario(file: Path, scenario: Scenario, floor: Environment) -> None:
     has = {
         "storeys": floor.building is not None,
         "crews": bool(scenario.agents),
+        "speed zones": any(zone.speed_m_s is not None for zone in scenario.zones),
         "faults": bool(scenario.faults),
         "true floor beside the team's map": scenario.world.map is not None,
         "person whom the team neither ranges nor is told of": not (scenario.ranging.kit or scenario.announces),

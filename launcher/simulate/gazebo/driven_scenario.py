@@ -78,7 +78,9 @@ def moved(given: Table, origin: Path, folder: Path) -> Table:
     """Adapt the paths in a scenario's tables, for a scenario that moves from ``origin`` to ``folder``."""
     raw = deepcopy(given)
     paths = [(raw, "map"), (raw.get("world", {}), "map"), (raw.get("radio", {}), "learned")]
-    for table, key in (*paths, *((person, "track") for person in _persons(raw).values())):
+    paths += [(person, "track") for person in _persons(raw).values()]
+    paths += [(zone, "mask") for zone in raw.get("zones", ())]
+    for table, key in paths:
         if table.get(key) and not (key == "map" and table[key] in maps.names()):
             table[key] = str(Path(os.path.relpath(origin.resolve(), folder.resolve()), table[key]))
     return raw

@@ -21,3 +21,10 @@ def test_the_persons_of_a_scenario_stand_at_their_farthest_goals_unless_an_optio
         read_places(str(file), None, ["cleo=1,1"])
     with pytest.raises(ScenarioFault, match="a name of their own"):
         read_places("office", "1,1", ["anna=1,1", "2,2"])
+
+
+def test_a_scenario_with_zones_is_refused(tmp_path: Path) -> None:
+    file = tmp_path / "crew.toml"
+    file.write_text(f'{CREW}\n[[zones]]\nroom = "Library"\n', encoding="utf-8")
+    with pytest.raises(ScenarioFault, match=r"has zones, .+; name the map instead"):
+        read_places(str(file), None, ())

@@ -15,11 +15,13 @@ from typer.testing import CliRunner
 from agents.ros2.options import Ros2Options
 from agents.simulated.bodies.body_places import BODIES, BodyPlaces
 from launcher.cli import app
+from launcher.describe.scenario_file.ground import read_with_map
 from launcher.describe.scenario_file.preparation import prepare
 from launcher.run.live.puppeteer import Puppeteer
 from launcher.run.live.real_time_factor import simulator_domain
 from tests.campaigns.gazebo.judge import count_reversals, find_touches
 from tests.campaigns.gazebo.own_robot import judge_locks
+from tests.zone_masks import write_mask
 
 pytest.importorskip("cyclonedds")
 
@@ -142,6 +144,14 @@ def test_a_changed_file_stays_and_nothing_else_is_written(tmp_path):
     assert "scenario.toml has other content, and is not overwritten" in export(tmp_path).output
     assert (tmp_path / "out/scenario.toml").read_text() == "mine"
     assert not (tmp_path / "out/world.sdf").exists()
+
+
+def test_zones_stay_and_a_mask_is_found_from_the_new_folder(tmp_path):
+    write_mask(tmp_path, (9, 6), (2, 4, 4, 6))
+    export(tmp_path, SCENARIO + '[[zones]]\nmask = "mask.yaml"\n[[zones]]\nbox = [5, 0, 7, 2]\nspeed_m_s = 0.2\n')
+
+    given, written = (read_with_map(tmp_path / file)[0].laid_zones for file in ("mine.toml", "out/scenario.toml"))
+    assert written == given and [zone.name for zone in written] == ["mask", "zone 2"]
 
 
 def test_a_real_person_and_a_building_are_refused_in_a_sentence(tmp_path):

@@ -5,6 +5,7 @@ import re
 
 import numpy as np
 import pytest
+import shapely
 
 from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.simulate.evaluation.floors import read_floor
@@ -106,6 +107,24 @@ def test_any_other_exception_fails_the_mission(tmp_path):
 def test_what_the_fast_world_lacks_is_refused(scenario, policy, text):
     with pytest.raises(ScenarioFault, match=text):
         prepare(scenario, policy)
+
+
+@pytest.mark.parametrize("goal", [(8.5, 8.0), (5.5, 1.0)], ids=["beyond the zone", "in the zone"])
+def test_a_robot_keeps_out_of_a_zone(tmp_path, goal):
+    def drive(zones):
+        file = write_scene(tmp_path, zones, starts=[(3.0, 2.0)])
+        outcome = prepare(file, f"{HERE}:Watch#x_m={goal[0]}#y_m={goal[1]}").run(0, keeps_tracks=True)
+        return shapely.LineString(track_of(outcome, "robot1")[:, 1:])
+
+    zone = shapely.box(5.0, 0.0, 6.0, 3.0)
+    path = drive("zones = [{ box = [5.0, 0.0, 6.0, 3.0] }]")
+    assert drive("").intersects(zone)
+    assert shapely.multipoints(path.coords).distance(zone) >= 0.2 and path.length > 1.5
+
+
+def test_speed_zones_are_refused(tmp_path):
+    with pytest.raises(ScenarioFault, match="has no speed zones; choose another scenario, or use the whole simulation"):
+        prepare(write_scene(tmp_path, "zones = [{ box = [5, 0, 6, 3], speed_m_s = 0.3 }]"), "still")
 
 
 def test_what_the_fast_world_leaves_out_is_listed(tmp_path):
