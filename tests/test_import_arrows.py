@@ -98,7 +98,7 @@ MAY_USE = {
     "launcher/describe/logs": "planning/*",
     "launcher/describe/scenario_file": "agents agents/* planning/* protocol protocol/*",
     "launcher/describe/starter": "agents agents/core agents/hardware planning/* protocol/messages",
-    "launcher/editor": "planning planning/environment planning/map_files protocol/messages",
+    "launcher/editor": "planning planning/environment planning/map_files planning/world protocol/messages",
     "launcher/plan": "planning/* protocol/messages",
     "launcher/review/judging": "agents agents/* planning/environment protocol/* planning/links planning/map_files"
     " planning/radio planning/world",
@@ -125,7 +125,7 @@ MAY_USE = {
     "launcher/simulate/virtual_team": "agents agents/* planning/environment planning/radio protocol protocol/*",
     "launcher/simulate/workers": "agents agents/* planning/environment",
     "launcher/watch/console": "agents agents/belief agents/core agents/mapping agents/peer agents/reporting"
-    " planning/environment planning/map_files protocol protocol/*",
+    " planning/environment planning/map_files planning/world protocol protocol/*",
     "launcher/watch/device": "agents agents/peer agents/reporting protocol/buses protocol protocol/credentials"
     " protocol/messages",
     "launcher/watch/tak": "agents agents/core agents/peer agents/reporting planning/map_files protocol protocol/*",

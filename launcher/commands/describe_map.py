@@ -55,6 +55,7 @@ if TYPE_CHECKING:
     from planning.arrays import Floats
     from planning.cells.forecast import Forecast
     from planning.environment import Environment
+    from planning.world.zone import Zone
     from protocol.messages import Point
 
 
@@ -155,7 +156,7 @@ def show(
 
         check_picture(picture)
         _check_saving(save, file)
-        environment = _load(file, question, tolerance_m)
+        environment, zones = _load(file, question, tolerance_m)
         if environment.building is not None and details:
             example = f"{split_level(file)[0].name}#{environment.building.storeys[0].name}"
             remedy = "name the map of one" if _is_scenario(file) else f"name one, as in {example}"
@@ -167,11 +168,11 @@ def show(
         if save is not None:
             environment.save(save)
         if environment.building is not None:
-            _describe_building(named, file, environment, patience_s, picture, as_json)
+            _describe_building(named, file, environment, zones, patience_s, picture, as_json)
         elif details or as_json:
-            _describe(file, environment, options, patience_s, question, picture, as_json)
+            _describe(file, environment, zones, options, patience_s, question, picture, as_json)
         else:
-            _describe_plainly(named, file, environment, patience_s, picture)
+            _describe_plainly(named, file, environment, zones, patience_s, picture)
         if save is not None and not as_json:
             tell(f"  saved      {save}")
 
@@ -212,7 +213,7 @@ def _check_saving(save: Path | None, file: Path) -> None:
     check_folder(save, "--save")
 
 
-def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) -> Environment:
+def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) -> tuple[Environment, Sequence[Zone]]:
     from launcher.describe.scenario_file.ground import Ground, load_map, read_with_map
 
     if _is_scenario(file):
@@ -223,14 +224,20 @@ def _load(file: Path, question: TeamQuestion | None, tolerance_m: float | None) 
             raise ScenarioFault(f"{file}: this scenario has no map, as its team explores; name a map file")
         if question is not None:
             ground.check_inside("--base", question.base)
-        return ground.environment
+        return ground.environment, scenario.laid_zones
     if question is None:
-        return load_map(file, file, None, tolerance_m)
-    return Ground.around(file, file, "--base", question.base, tolerance_m).environment
+        return load_map(file, file, None, tolerance_m), ()
+    return Ground.around(file, file, "--base", question.base, tolerance_m).environment, ()
 
 
 def _describe_building(
-    named: str, file: Path, floor: Environment, patience_s: float, picture: Path | None, as_json: bool
+    named: str,
+    file: Path,
+    floor: Environment,
+    zones: Sequence[Zone],
+    patience_s: float,
+    picture: Path | None,
+    as_json: bool,
 ) -> None:
     from launcher.commands.building_facts import state_building, tell_building
     from launcher.plan.building_picture import draw_building
@@ -239,7 +246,7 @@ def _describe_building(
     assert isinstance(floor, BuildingFloor)
     whole, facts = state_building(floor, file)
     if picture is not None:
-        draw_building(floor, picture, f"{whole.name}: {whole.area_m2:.0f} m² of floor")
+        draw_building(floor, picture, f"{whole.name}: {whole.area_m2:.0f} m² of floor", zones)
     if as_json:
         print_json(whole, facts)
         return
@@ -281,11 +288,11 @@ def _state_facts(name: str, environment: Environment) -> MapFacts:
 
 
 def _describe_plainly(
-    named: str, file: Path, environment: Environment, patience_s: float, picture: Path | None
+    named: str, file: Path, environment: Environment, zones: Sequence[Zone], patience_s: float, picture: Path | None
 ) -> None:
     facts = _state_facts(environment.name or file.stem, environment)
     if picture is not None:
-        _draw(environment, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
+        _draw(environment, zones, None, picture, f"{facts.name}: {facts.area_m2:.0f} m² of floor")
     tell_plainly(facts, file, environment, picture)
     _tell_answer(named, file, environment, patience_s)
 
@@ -364,20 +371,23 @@ def _name_scenario_beside(file: Path) -> list[tuple[str, str]]:
     return [("team", f"That is not the team of {scenario_file.name}. For that team: {command}")]
 
 
-def _draw(environment: Environment, cells: Sequence[Floats] | None, picture: Path, title: str) -> None:
+def _draw(
+    environment: Environment, zones: Sequence[Zone], cells: Sequence[Floats] | None, picture: Path, title: str
+) -> None:
     """Draw a floor over its original plan if there is one. Otherwise draw the floor with the polygons of its cells."""
     from launcher.plan.picture import draw_map
     from launcher.plan.plan_picture import draw_over_plan
 
     if environment.plan is None or (cells is not None and not is_plan(environment.plan.file)):
-        draw_map(environment, cells, picture, title)
+        draw_map(environment, cells, picture, title, zones)
     else:
-        draw_over_plan(environment, environment.plan, picture)
+        draw_over_plan(environment, environment.plan, picture, zones)
 
 
 def _describe(
     file: Path,
     environment: Environment,
+    zones: Sequence[Zone],
     options: PlacementOptions,
     patience_s: float,
     question: TeamQuestion | None,
@@ -431,7 +441,7 @@ def _describe(
     elif picture is not None:
         number = f"about {forecast.cells}" if cells is None else f"{len(cells)}"
         polygons = None if cells is None else cells.polygons
-        _draw(environment, polygons, picture, f"{facts.name}: {number} cells ({kind})")
+        _draw(environment, zones, polygons, picture, f"{facts.name}: {number} cells ({kind})")
     if as_json:
         print_json(facts, demand)
     else:

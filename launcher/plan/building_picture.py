@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import math
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import numpy as np
 
 from launcher.plan.picture import AGENT, check_format, write_picture
+from launcher.plan.zone_drawing import list_zone_samples, paint_zones
 from launcher.wording import printable
 from planning.environment.floor_drawing import LIFT, STAIRS_DOWN, STAIRS_UP, paint_floor, paint_joints, paint_shape
 from planning.map_files.storeys.stacking import find_bounds
@@ -18,23 +20,28 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
     from planning.environment.building_floor import BuildingFloor
+    from planning.world.zone import Zone
 
 _PANEL_IN = 6.5
 """The longer side of the picture of a storey."""
 _TEXT_PT = 7.0
 
 
-def draw_building(floor: BuildingFloor, file: Path, title: str) -> None:
-    """Draw each storey in the building's frame, from the lowest up.
+def draw_building(floor: BuildingFloor, file: Path, title: str, zones: Sequence[Zone] = ()) -> None:
+    """Draw each storey in the building's frame, from the lowest up, with the zones of a scenario.
 
     Raises:
         BadPicture: the file's suffix is not that of a PNG, PDF or SVG, or the file cannot be written.
     """
     from matplotlib.patches import Patch
 
-    figure, _ = draw_storeys(floor, file, title)
+    figure, panels = draw_storeys(floor, file, title)
+    for number, axes in panels.items():
+        paint_zones(axes, zones, floor.layers[number], floor.space)
+
     kinds = ((STAIRS_UP, "stairs or ramp up"), (STAIRS_DOWN, "down"), (LIFT, "persons only"), (AGENT, "in doubt"))
     patches = [Patch(facecolor=(colour, 0.5), label=label) for colour, label in kinds]
+    patches += list_zone_samples(zones)
     figure.legend(handles=patches, loc="outside lower center", ncols=4, frameon=False, fontsize=8)
     write_picture(figure, file)
 

@@ -12,11 +12,13 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
+from launcher.plan.zone_drawing import paint_zones
 from launcher.wording import printable
 from planning.arrays import Floats
 from planning.environment import Environment
 from planning.environment.floor_drawing import MARGIN, WALL, paint_floor
 from planning.space import ONE_FLOOR
+from planning.world.zone import Zone
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -47,7 +49,9 @@ class BadPicture(ValueError):
     """A picture that cannot be written. The text names file, reason and remedy in one sentence."""
 
 
-def draw_map(environment: Environment, polygons: Sequence[Floats] | None, file: Path, title: str) -> None:
+def draw_map(
+    environment: Environment, polygons: Sequence[Floats] | None, file: Path, title: str, zones: Sequence[Zone] = ()
+) -> None:
     """Draw a map and, faintly, its cells.
 
     Args:
@@ -55,11 +59,13 @@ def draw_map(environment: Environment, polygons: Sequence[Floats] | None, file: 
         polygons: cells, each (m, 2) float, metres; None draws none.
         file: a PNG, PDF or SVG, by its suffix.
         title: one line above the picture.
+        zones: the zones of a scenario.
 
     Raises:
         BadPicture: the file has another suffix or cannot be written.
     """
-    figure, _ = draw_floor(environment, polygons, file, title)
+    figure, axes = draw_floor(environment, polygons, file, title)
+    paint_zones(axes, zones, environment, ONE_FLOOR)
     write_picture(figure, file)
 
 

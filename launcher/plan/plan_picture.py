@@ -2,27 +2,31 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 
 import numpy as np
 import shapely
 
 from launcher.plan.picture import AGENT, draw_floor, write_picture
+from launcher.plan.zone_drawing import paint_zones
 from planning.environment import Environment
 from planning.environment.original_plan import OriginalPlan
 from planning.map_files.pictures.underlay import open_underlay
+from planning.world.zone import Zone
 
 _TINT = "#00a0ff"
 _DOUBT = "#e8710a"
 
 
-def draw_over_plan(environment: Environment, plan: OriginalPlan, file: Path) -> None:
+def draw_over_plan(environment: Environment, plan: OriginalPlan, file: Path, zones: Sequence[Zone] = ()) -> None:
     """Draw a floor and its doubts over its plan.
 
     Args:
         environment: the map.
         plan: the picture from which the map was made.
         file: a PNG, PDF or SVG, by its suffix.
+        zones: the zones of a scenario.
 
     Raises:
         BadPicture: the file has another suffix or cannot be written.
@@ -54,5 +58,6 @@ def draw_over_plan(environment: Environment, plan: OriginalPlan, file: Path) -> 
             zorder=3.6,
             bbox={"facecolor": _DOUBT, "edgecolor": "none", "pad": 1.0},
         )
+    paint_zones(axes, zones, environment, environment.space)
     axes.set(xlim=(left, right), ylim=(bottom, top))
     write_picture(figure, file)

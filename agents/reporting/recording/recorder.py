@@ -75,6 +75,7 @@ from agents.reporting.recording.recorder_map import (
     draw_found_lines,
     draw_picture,
     draw_rooms,
+    draw_zones,
     place_walls,
 )
 from agents.reporting.recording.recorder_measured import MeasuredDrawing
@@ -232,7 +233,7 @@ class RerunRecorder:
         draw_rooms(self._file, environment)
 
     def log_blueprint(self, mission: Mission, without: Collection[str] = ()) -> None:
-        """Set the recording's layout. One process of the team calls this once, after :meth:`log_map`.
+        """Set the layout, and draw the zones. One process of the team calls this once, after :meth:`log_map`.
 
         Args:
             mission: the team's mission.
@@ -245,6 +246,7 @@ class RerunRecorder:
             style_estimates(self._file, mission)
         if mission.is_relayed:
             style_hops(self._file)
+        draw_zones(self._file, mission.zones)
         draw_legend(self._file, mission, is_reviewed=EVENTS not in without)
         if EVENTS in without:
             self._published = PublishedDrawing(self._file, mission)

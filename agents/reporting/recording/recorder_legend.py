@@ -55,6 +55,10 @@ def list_entries(mission: Mission, *, has_storeys: bool, is_reviewed: bool) -> I
     if has_storeys:
         yield Entry("line", "stairs", colours.STAIRS)
         yield Entry("line", "lift", colours.LIFT)
+    if any(zone.keeps_out for zone in mission.zones):
+        yield Entry("area", "robots keep out", colours.KEEP_OUT_ZONE)
+    if not all(zone.keeps_out for zone in mission.zones):
+        yield Entry("area", "robots drive slowly", colours.SPEED_ZONE)
 
     yield Entry("heading", "THE TEAM'S BELIEF")
     if mission.ranging.kit:

@@ -9,22 +9,34 @@ import numpy as np
 import rerun as rr
 import shapely
 
-from agents.reporting.recording.drawn_space import Line
+from agents.reporting.recording.drawn_space import Line, hatch
 from agents.reporting.recording.map_picture import MapPicture
 from agents.reporting.recording.recorder_file import RecordingFile
-from agents.reporting.recording.recorder_style import AREA_COLOURS, COVERED, FRONTIER, LOSSY, WALL, faded
+from agents.reporting.recording.recorder_style import (
+    AREA_COLOURS,
+    COVERED,
+    FRONTIER,
+    KEEP_OUT_ZONE,
+    LOSSY,
+    SPEED_ZONE,
+    WALL,
+    faded,
+)
 from agents.reporting.shown_coverage import covered_floor, lossy_floor
 from planning.arrays import Floats
 from planning.building import OVERLAP_M
 from planning.environment.room_labels import find_spaces
 from planning.space import Space
-from protocol.messages import CoverageReport, MapArea
+from planning.world.zone import Zone
+from protocol.messages import CoverageReport, MapArea, Point
 
 if TYPE_CHECKING:
     from planning.environment import Environment
+    from planning.world.shown_zone import ShownZone
 
 FOUND: Final = "world/map/found"
 RADIO: Final = "world/map/radio"
+ZONES: Final = "world/map/zones"
 
 MOST_LABELS: Final = 24
 ROOM: Final = 0x8A94A6FF
@@ -84,6 +96,44 @@ def draw_rooms(file: RecordingFile, plan: Environment) -> None:
             order=-6.0,
         )
         file.log("world/map/rooms", marks, static=True)
+
+
+def draw_zones(file: RecordingFile, zones: Sequence[Zone]) -> None:
+    """Outline and label the zones. Keep-out zones are also hatched."""
+    from planning.world.shown_zone import show_zones  # imported late, because a router has no map
+
+    shown = show_zones(zones)
+    for entity, keeps_out, colour in (
+        (f"{ZONES}/keep_out", True, KEEP_OUT_ZONE),
+        (f"{ZONES}/speed", False, SPEED_ZONE),
+    ):
+        alike = [zone for zone in shown if zone.keeps_out == keeps_out]
+        if not alike:
+            continue
+
+        rings = [(*ring, ring[0]) for zone in alike for ring in (zone.outline, *zone.holes)]
+        file.log(entity, file.space.lines(file.space.shapes(rings), colors=colour, radii=-1.0, order=-4.0), static=True)
+        if keeps_out:
+            lines = file.space.shapes([line for zone in alike for line in hatch([zone.outline, *zone.holes])])
+            hatching = file.space.lines(lines, colors=faded(colour, 0x28), radii=-0.5, order=-7.0)
+            file.log(f"{entity}/hatching", hatching, static=True)
+
+        labelled = [zone for zone in alike if zone.label]
+        labels = file.space.points(
+            [file.space.point(_above_middle(zone)) for zone in labelled],
+            labels=[zone.label for zone in labelled],
+            colors=colour,
+            radii=-1.5,
+            show_labels=len(labelled) <= MOST_LABELS,
+            order=-4.0,
+        )
+        file.log(f"{entity}/labels", labels, static=True)
+
+
+def _above_middle(zone: ShownZone) -> Point:
+    """The position from which a zone's label hangs. A room's name hangs from the middle."""
+    x, y = zone.middle
+    return x, y + zone.shape.boundary.distance(shapely.Point(x, y))
 
 
 def draw_found_lines(file: RecordingFile, areas: Sequence[MapArea]) -> None:

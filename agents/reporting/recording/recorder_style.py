@@ -59,6 +59,8 @@ AREA_COLOURS = {
     "opened": 0xB09CF7FF,
     "doubted": 0xF5E03DFF,
 }
+KEEP_OUT_ZONE = 0xE0623AFF
+SPEED_ZONE = 0xD9A62EFF
 COVERED = 0x7C6CFFFF
 """Floor within the reach of the radios."""
 LOSSY = 0xFF8455FF

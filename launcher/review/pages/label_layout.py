@@ -49,7 +49,7 @@ class LabelLayout:
     def __init__(self, width: float, height: float, taken: Iterable[Box]) -> None:
         self._width = width
         self._height = height
-        self._taken = [*taken]
+        self.taken = [*taken]
 
     def place(self, text: str, letter: float, symbol: Box) -> Placed | None:
         """Reserve the nearest free place for a bold text of letter height ``letter``; return None if there is none."""
@@ -61,8 +61,8 @@ class LabelLayout:
                 x = symbol.x + right * (symbol.half_width + gap)
                 y = symbol.y + down * (symbol.half_height + gap)
                 box = Box(min(max(x + right * across, across), self._width - across), y + down * up, across, up)
-                if up <= box.y <= self._height - up and not any(map(box.overlaps, self._taken)):
-                    self._taken.append(box)
+                if up <= box.y <= self._height - up and not any(map(box.overlaps, self.taken)):
+                    self.taken.append(box)
                     leader = f"M{symbol.x:.1f} {symbol.y:.1f}L{x:.1f} {y:.1f}" if lines else ""
                     return Placed(box.x, box.y + 0.35 * letter, leader)
         return None

@@ -73,6 +73,12 @@ class MapSheet:
         self.width = self.scale * across_m
         self.height = self.scale * up_m
 
+    @property
+    def section(self) -> shapely.Polygon:
+        """The part of the map that is shown, metres."""
+        section: shapely.Polygon = shapely.box(self._west, self._south, self._east, self._north)
+        return section
+
     def point(self, place: Sequence[float] | Floats) -> tuple[float, float]:
         """Return the point of the picture for a position on the map."""
         return self.scale * (place[0] - self._west), self.scale * (self._north - place[1])
@@ -110,7 +116,7 @@ class MapSheet:
 
     def names(self, environment: Environment, letter: float) -> Iterator[Lettering]:
         """Yield the names that fit into their rooms. ``letter`` is the text's height in picture units."""
-        shown = shapely.box(self._west, self._south, self._east, self._north)
+        shown = self.section
         rooms = [room for room in environment.rooms if room.polygon.intersects(shown)]
         spaces = find_spaces(rooms, shapely.intersection(environment.polygon, shown)) if rooms else []
         half = 0.5 * self.scale
@@ -133,9 +139,10 @@ class MapSheet:
         lines = [part for part in parts if isinstance(part, shapely.LineString) and not part.is_empty]
         return rings + "".join(self.line(list(line.coords)) for line in lines)
 
-    def hatch(self, shape: shapely.Geometry, gap: float) -> str:
+    def hatch(self, shape: shapely.Geometry, gap: float, *, is_crossed: bool = False) -> str:
         """Return slanted lines across a shape, metres, as an SVG path. ``gap`` is in units of the picture."""
         up_m = self._north - self._south
         starts = np.arange(self._west - up_m, self._east, gap / self.scale).tolist()
-        lines = shapely.MultiLineString([[(x, self._south), (x + up_m, self._north)] for x in starts])
-        return self.outline(shapely.intersection(lines, shape))
+        ends = [(self._south, self._north), (self._north, self._south)] if is_crossed else [(self._south, self._north)]
+        slants = (shapely.MultiLineString([[(x, first), (x + up_m, last)] for x in starts]) for first, last in ends)
+        return "".join(self.outline(shapely.intersection(lines, shape)) for lines in slants)

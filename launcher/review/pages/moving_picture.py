@@ -26,6 +26,7 @@ from launcher.review.pages.label_layout import BOLD, Box, LabelLayout, Placed
 from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.storey_sheet import sheets_of
 from launcher.review.pages.templating import render
+from launcher.review.pages.zone_picture import ZonePicture
 from launcher.review.trace.published_tracks import name_likeliest, tracks_of
 from launcher.wording import counted
 from planning.environment.room_labels import text_length
@@ -85,6 +86,9 @@ text {{ font-family: 'DejaVu Sans'; fill: {_INK} }}
 .floor {{ fill: #fff }} .wall {{ fill: none; stroke: #56616c; stroke-width: 1.5; stroke-linejoin: round }}
 .steps {{ fill: #e9edf1; stroke: #8b95a0; stroke-width: .7 }}
 .rooms text {{ fill: #8b95a0; text-anchor: middle; dominant-baseline: central }}
+.keep-out {{ fill: none; stroke: {_RED} }} .keep-out.hatch {{ stroke-opacity: .35 }}
+.slow {{ fill: #f5b83d; fill-opacity: .2; stroke: #8f5b00; stroke-dasharray: 9 4 }}
+.zone text {{ font-weight: bold; text-anchor: middle; stroke: #fff; stroke-width: 3; paint-order: stroke }}
 .thing {{ fill: {_THING}; stroke: {_THING}; stroke-width: 3 }}
 .chain {{ fill: none; stroke: {_GREEN}; stroke-width: 5; stroke-linecap: round }}
 .trail {{ fill: none; stroke: {_PERSON}; stroke-width: 3; stroke-opacity: .3; stroke-linecap: round }}
@@ -151,8 +155,11 @@ class MovingPicture:
         side = WIDTH / self._columns
         self._sheets = sheets_of(floor, places, side, 10.0)
         self._written = {
-            one: [*one.written(floor), Box(8.0, 15.0, BOLD * LETTER * text_length(one.title), 0.6 * LETTER)]
-            for one in self._sheets
+            sheet: [
+                *ZonePicture(sheet, floor, self._trace.zones).written,
+                Box(8.0, 15.0, BOLD * LETTER * text_length(sheet.title), 0.6 * LETTER),
+            ]
+            for sheet in self._sheets
         }
         """The boxes in which the background of each sheet has names and its title."""
         self._height = BAND + math.ceil(len(self._sheets) / self._columns) * math.ceil(self._sheets[0].height) + STRIP
@@ -163,7 +170,9 @@ class MovingPicture:
         Raises:
             OSError: the file cannot be written.
         """
-        background = _rasterise(self._fill(floor=self._run.true_floor, scenes=None), system=True)
+        background = _rasterise(
+            self._fill(floor=self._run.true_floor, zones=self._trace.zones, scenes=None), system=True
+        )
         moments = self.shown_moments()
 
         def draw(moment: Moment) -> Image.Image:

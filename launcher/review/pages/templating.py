@@ -14,6 +14,7 @@ from launcher.review.judging.broken_moment import SHOWN_S
 from launcher.review.pages.map_sheet import LEAST_LETTER_PX
 from launcher.review.pages.moment_picture import RADIUS, place_discs
 from launcher.review.pages.strip import ticks_of
+from launcher.review.pages.zone_picture import ZonePicture
 from launcher.wording import counted, is_named, printable
 
 _TEMPLATES: Final = jinja2.Environment(
@@ -31,6 +32,7 @@ _TEMPLATES.globals.update(
     PERSONS=PERSONS,
     RADIUS=RADIUS,
     SHOWN_S=SHOWN_S,
+    ZonePicture=ZonePicture,
     counted=counted,
     digits_of=lambda name: "".join(filter(str.isdigit, name)),
     dist=math.dist,

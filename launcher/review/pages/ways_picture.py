@@ -16,6 +16,7 @@ from launcher.review.pages.map_sheet import MapSheet
 from launcher.review.pages.moment_picture import RADIUS
 from launcher.review.pages.storey_sheet import sheets_of
 from launcher.review.pages.strip import ticks_of
+from launcher.review.pages.zone_picture import ZonePicture
 from launcher.review.trace.published_tracks import tracks_of
 from launcher.wording import named_persons
 
@@ -133,7 +134,8 @@ class WaysPicture:
         marked = [place for *_, place in broken] + [trail.positions[-1] for trail in (*self.trails, *self.routers)]
         marked += (path.positions[-1] for name, path in self.believed.items() if name not in self._persons)
         symbols = [Box(*sheet.point(place), RADIUS, RADIUS) for place in marked if sheet.has(place)]
-        layout = LabelLayout(sheet.width, sheet.height, [*sheet.written(self._environment), *symbols])
+        written = ZonePicture(sheet, self._environment, self._trace.zones).written
+        layout = LabelLayout(sheet.width, sheet.height, [*written, *symbols])
 
         crosses = []
         for number, one, place in broken:

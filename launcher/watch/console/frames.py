@@ -18,6 +18,7 @@ from launcher.run.live.fault_order import Action
 from launcher.run.live.person_view import Contact
 from launcher.watch.console.signal_scale import SignalScale
 from launcher.wording import is_named
+from planning.world.shown_zone import show_zones
 from protocol.carrying.notices import Capacity
 from protocol.messages import Envelope, Instruction, MapArea, MapBuilding, MapReport, Name, OrderIds, Point
 from protocol.messages.wire_types import Seconds
@@ -378,6 +379,7 @@ def describe_mission(mission: Mission) -> dict[str, Any]:
     told["links"] = mission.radio.links
     told["signal_scale"] = msgspec.to_builtins(SignalScale.of(mission.radio.sensitivity_dbm))
     told["footprints"] = mission.footprints
+    told["zones"] = msgspec.to_builtins(show_zones(mission.zones))
     told["radii_m"] = {robot.name: mission.build_of(robot.name).robot_radius_m for robot in mission.robots}
     told["built_in"] = [robot.name for robot in mission.robots if robot.name not in mission.drivers]
     told["hold_ups"] = {cause: words._asdict() for cause, words in name_hold_ups(mission.naming).items()}

@@ -80,3 +80,14 @@ def test_what_cannot_be_done_is_refused(tmp_path: Path, option: str, words: str)
     status, text = run(f"{venue(tmp_path)}#all", option)
     assert status == 2
     assert words in text
+
+
+def test_the_picture_of_a_scenario_has_its_zones(tmp_path: Path) -> None:
+    write(tmp_path, corridor("0;1"))
+    (file := tmp_path / "tour.toml").write_text(
+        'map = "house.geojson#all"\nzones = [{ box = [6, 1, 9, 4], storey = "1", name = "$^$" }]\n'
+        "[base]\nposition = [2, 2]\n[agent]\nstart = [3, 2]\n[robots]\ncount = 1\n"
+    )
+    assert run(file, "--json", "--picture", tmp_path / "map.svg")[0] == 0
+    picture = (tmp_path / "map.svg").read_text()
+    assert picture.count("$^$: no robots") == 1 and "robots keep out" in picture and "slowly" not in picture

@@ -233,6 +233,7 @@ export class OperatorConsole {
     this.chart.underlays.clear();
     this.chart.radii_m = new Map(Object.entries(mission.radii_m));
     this.chart.footprints = new Map(Object.entries(mission.footprints ?? {}));
+    this.chart.setZones(mission.zones);
     this.startCrew(mission.crew);
     this.heard_ms = performance.now();
     part("player").hidden = true;

@@ -11,6 +11,7 @@ import { LIKELY_SIGNS } from "./map/likely_place.js";
 import { drawBase, drawLink, drawPerson, drawRobot, drawRouter } from "./map/marks.js";
 import { prepared } from "./map/palette.js";
 import { REGION } from "./map/persons.js";
+import { KEEP_OUT, SLOW } from "./map/zones.js";
 import { hasPersons, theAgent } from "./naming.js";
 
 /** @import {Palette} from "./map/palette.js" */
@@ -79,7 +80,7 @@ const SIGNS = [
     (context, colours) => drawLink(context, [8, 16], [56, 16], "planned", colours),
   ],
   ["broken link", (context, colours) => drawLink(context, [4, 16], [60, 16], "gap", colours)],
-  ...[...LOOKS, COVERED, LOSSY, BEYOND].map(
+  ...[...LOOKS, KEEP_OUT, SLOW, COVERED, LOSSY, BEYOND].map(
     (look) =>
       /** @type {[string, Drawing]} */ ([
         look.meaning,

@@ -17,6 +17,7 @@ export interface Mission {
   /** Of each robot. */
   radii_m: { [name: string]: number };
   footprints?: { [name: string]: Point[] };
+  zones: Zone[];
   /** Empty without a crew. */
   crew: { [name: string]: { speed_m_s: number; simulated: boolean; has_peer: boolean } };
   agent_radius_m: number;
@@ -31,6 +32,15 @@ export interface Mission {
   hold_ups: {
     [cause: string]: { one: string; after_name: string; has_place: boolean; joined_by: string; makes_rest: boolean };
   };
+}
+
+/** One polygon of a keep-out zone or a speed zone; planning/world/shown_zone.py describes it. */
+export interface Zone {
+  outline: Point[];
+  holes: Point[][];
+  keeps_out: boolean;
+  label: string;
+  middle: Point;
 }
 
 export interface FloorRings {

@@ -11,6 +11,7 @@ from agents.reporting.recording.drawn_space import space_of
 from agents.reporting.recording.located_records import with_locations
 from agents.reporting.recording.recorder import RerunRecorder
 from launcher.review.judging.storage.recordings import read_records
+from planning.world.zone import Zone
 from protocol.messages import ChainReport, RouterStatus
 from tests.agents.reporting.recording.recorded_rows import rows
 from tests.launcher.review.judging.two_storeys import FIRST, at, estimate, house, upwards, walks
@@ -20,7 +21,9 @@ from tests.stepped_estimates import KITLESS, TRACK
 
 
 def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_floor(tmp_path):
-    mission = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False)
+    attic = Zone(name="<Attic>", outline=tuple(at(x, y, FIRST) for x, y in ((9, 4), (11, 4), (11, 7), (9, 7))))
+    ward = Zone(name="Ward", outline=((1, 3), (3, 3), (3, 5), (1, 5)), speed_m_s=0.5)
+    mission = make_mission((2.5, 2.0), (3.0, 2.0), [], announces=False, zones=(attic, ward))
     file = tmp_path / "run.rrd"
     link = (2.5, 2.0), at(10.0, 6.0, FIRST)
     seen = Connectivity(links=(link,), agent_visible=True, chain_connected=True, team_connected=True, lambda2=1.0)
@@ -52,6 +55,9 @@ def test_everything_is_drawn_in_the_frame_of_the_building_at_the_height_of_its_f
     assert z == pytest.approx(np.interp(x, (4.0, 8.0), (0.0, 3.0)), abs=0.05) and np.ptp(z) > 2.5
     assert np.ptp(drawn("map/lifts"), axis=0) == pytest.approx((2.0, 2.0, 5.2), abs=1e-4)
     assert drawn("map/found/outlines").min(axis=0) == pytest.approx((5.0, 5.0, 3.0), abs=0.05)
+    for entity, corner, label in ("keep_out", (9, 4, 3), "<Attic>: no robots"), ("speed", (1, 3, 0), "Ward: 0.5 m/s"):
+        assert drawn(f"map/zones/{entity}").min(axis=0) == pytest.approx(corner, abs=0.05)
+        assert [row for _, row in rows(file, f"/world/map/zones/{entity}/labels", "Points3D:labels")] == [[label]]
     assert {*drawn("map/free/1", "Mesh3D:vertex_positions")[:, 2]} == {3.0}
     for entity in ("map/walls", "estimate/base/outline", "peers/agent/trail"):
         assert np.abs(drawn(entity)).max() < 13.0

@@ -13,6 +13,7 @@ from launcher.review.judging.report import measure
 from launcher.review.pages.run_page import RunPage
 from launcher.review.trace.mission_trace import MissionTrace
 from planning.environment import Environment
+from planning.world.zone import Zone
 from tests.corrected_maps import box
 from tests.launcher.review.judging.two_storeys import FIRST, GROUND, at, estimate, house, walks
 from tests.launcher.review.pages.made_runs import CART, way
@@ -39,6 +40,19 @@ def test_each_storey_shows_its_own_peers_stairs_and_findings(more):
     assert len(moments) == 2 and all('class="broken"' in one and 'class="beyond"' in one for one in moments)
     drawn = " ".join(re.findall(r' (?:d|c?x)="([^"]*)"', source))
     assert max(map(float, re.findall(r"[\d.]+", drawn))) < 1000.0, "nothing leaves its picture"
+
+
+def test_each_storey_shows_its_own_zones_and_their_names_stay_text():
+    attic = Zone(name="<b>Attic", outline=tuple(at(x, y, FIRST) for x, y in ((9, 4), (11, 4), (11, 7), (9, 7))))
+    ward = Zone(name="Ward", outline=((3, 4), (6, 4), (6, 7), (3, 7)), speed_m_s=0.5)
+    mission = make_mission((2.5, 2.0), (3.0, 3.0), [(10.0, 6.0)], zones=(attic, ward))
+    records = walks(1.0, base=(2.5, 2.0), agent=(3.0, 3.0), robot1=(10.0, 6.0))
+    trace = MissionTrace.of(records, mission, space=house().space)
+
+    source = RunPage("house", MeasuredRun(mission, house(), trace, measure(trace, house())), True).write()
+    first, ground = re.findall(r"<h4>.*?</svg>", source, re.DOTALL)
+    assert {"<b>Attic: no robots", "Ward: 0.5 m/s", "robots keep out"} <= set(WholePage(source).texts)
+    assert [('class="keep-out"' in svg, 'class="slow"' in svg) for svg in (first, ground)] == [(1, 0), (0, 1)]
 
 
 def test_a_corrected_building_is_saved_with_its_storeys(tmp_path):

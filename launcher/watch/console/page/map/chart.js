@@ -19,7 +19,7 @@ import { View } from "./view.js";
 
 /** @import {Space} from "../rooms.js" */
 /** @import {Extras} from "./scene.js" */
-/** @import {FloorMap, MapArea, Moment, Peer, PlanFrame, Point, Reach} from "../types.js" */
+/** @import {FloorMap, MapArea, Moment, Peer, PlanFrame, Point, Reach, Zone} from "../types.js" */
 
 /** Time between two pictures. */
 const PICTURE_MS = 30;
@@ -64,6 +64,8 @@ export class Chart {
   #map = null;
   /** @type {MapArea[]} */
   #areas = [];
+  /** @type {Zone[]} */
+  #zones = [];
   #joints = new Joints(this.shown);
   /** @type {Space[]} for the names of this storey's rooms, in the frame */
   #spaces = [];
@@ -136,6 +138,7 @@ export class Chart {
     if (this.marking && this.box) this.box = [shown.bring(this.box[0]), shown.bring(this.box[1])];
     this.floor.setMap(shown.floorOf(this.#map));
     this.floor.setAreas(shown.areasOf(this.#areas));
+    this.floor.zones = shown.zonesOf(this.#zones);
     this.#cover();
     this.#reframe();
   }
@@ -151,6 +154,13 @@ export class Chart {
     this.#areas = areas;
     this.floor.setAreas(this.shown.areasOf(areas));
     this.#reframe();
+  }
+
+  /** @param {Zone[]} zones of all storeys */
+  setZones(zones) {
+    this.#zones = zones;
+    this.floor.zones = this.shown.zonesOf(zones);
+    this.redraw();
   }
 
   /** @param {Reach | null} reach */

@@ -13,6 +13,7 @@ import { hatching } from "./palette.js";
  * @property {keyof Palette} colour
  * @property {number} fill opacity
  * @property {number} [hatch] gap between slanted lines, pixels; they replace the plain fill
+ * @property {boolean} [isCrossed] whether the slanted lines run both ways
  * @property {number[]} [edge] dashes of the outline, pixels; without it there is no outline
  */
 
@@ -91,11 +92,11 @@ export const LOOKS = [
  * @param {number} pixel in the context's units
  * @param {Palette} colours
  */
-export function paint(context, { colour, fill, hatch, edge }, path, pixel, colours) {
+export function paint(context, { colour, fill, hatch, isCrossed, edge }, path, pixel, colours) {
   context.save();
   context.fillStyle = context.strokeStyle = colours[colour];
   if (hatch) {
-    const pattern = hatching(context, colours[colour], hatch);
+    const pattern = hatching(context, colours[colour], hatch, isCrossed);
     pattern.setTransform(new DOMMatrix().scale(pixel, pixel * Math.sign(context.getTransform().d)));
     context.fillStyle = pattern;
   }

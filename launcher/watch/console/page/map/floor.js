@@ -1,6 +1,6 @@
 /**
- * Draws walls, unexplored space, and what differs from the plan. It redraws only when the view or the map changes,
- * because maps can have many corners.
+ * Draws walls, unexplored space, zones, and what differs from the plan. It redraws only when the view or the map
+ * changes, because maps can have many corners.
  *
  * Borders are stroked first, and the floor is filled over them. So only the strokes outside the floor stay visible,
  * and the seams between the floor's pieces are hidden.
@@ -8,13 +8,15 @@
 
 import { GAINED, LOOKS, paint, UNEXPLORED } from "./corrections.js";
 import { LOSSY, markCoverage } from "./coverage.js";
+import { drawLabels } from "./labels.js";
 import { prepared } from "./palette.js";
 import { drawRoomNames } from "./room_names.js";
+import { drawZones, labelZones, looksOf } from "./zones.js";
 
 /** @import {Look} from "./corrections.js" */
 /** @import {Joints} from "./joints.js" */
 /** @import {Palette} from "./palette.js" */
-/** @import {Coverage, FloorMap, MapArea, Point, Reach} from "../types.js" */
+/** @import {Coverage, FloorMap, MapArea, Point, Reach, Zone} from "../types.js" */
 /** @import {Space} from "../rooms.js" */
 /** @import {Underlay} from "./underlay.js" */
 /** @import {View} from "./view.js" */
@@ -27,10 +29,12 @@ const WALL_M = 0.12;
 const SEAM_M = 0.05;
 
 export class Floor {
-  /** @type {import("./labels.js").Box[]} where the names of rooms were last drawn, pixels */
+  /** @type {import("./labels.js").Box[]} where the names of rooms and zones were last drawn, pixels */
   roomNames = [];
   /** @type {MapArea[]} */
   areas = [];
+  /** @type {Zone[]} */
+  zones = [];
   /** @type {Point[]} of all known floor */
   corners = [];
   /** @type {FloorMap | null} */
@@ -60,7 +64,7 @@ export class Floor {
 
   /** Those that the map has. */
   get looks() {
-    return [...this.#looks, ...this.#radio.map(([look]) => look)];
+    return [...this.#looks, ...looksOf(this.zones), ...this.#radio.map(([look]) => look)];
   }
 
   /** @param {Coverage | null} coverage @param {Reach | null} reach */
@@ -137,7 +141,10 @@ export class Floor {
     paint(context, GAINED, this.#gained, pixel, colours);
     for (const [look, path] of this.#marks) paint(context, look, path, pixel, colours);
     context.restore();
-    this.roomNames = drawRoomNames(context, [...(joints?.spaces ?? []), ...spaces], view, colours);
+
+    drawZones(context, this.zones, view, colours);
+    const names = drawRoomNames(context, [...(joints?.spaces ?? []), ...spaces], view, colours);
+    this.roomNames = drawLabels(context, labelZones(this.zones, view, colours), colours, names);
   }
 
   /** Whether a piece of floor reaches into space that the map calls unexplored. @param {MapArea} area */

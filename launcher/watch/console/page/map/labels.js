@@ -25,7 +25,16 @@ const PLACES = [
 /** Greatest distance by which a needed name moves away from its sign, in lines of text. */
 const FARTHEST = 12;
 
-/** @typedef {{text: string, at: Point, gap: number, colour: string, weight: number, needed: boolean}} Label */
+/**
+ * @typedef {object} Label
+ * @property {string} text
+ * @property {Point} at the position of its sign, pixels
+ * @property {number} gap the room that the sign needs, pixels
+ * @property {string} colour
+ * @property {number} weight of the font
+ * @property {boolean} needed
+ * @property {number[][]} [sides] the offsets at which it can stand, instead of the usual ones
+ */
 /** @typedef {[number, number, number, number]} Box left, top, right, bottom */
 
 /**
@@ -33,6 +42,7 @@ const FARTHEST = 12;
  * @param {Label[]} labels the most important first
  * @param {Palette} colours
  * @param {Box[]} written other text on the map
+ * @returns {Box[]} that text, and the labels
  */
 export function drawLabels(context, labels, colours, written = []) {
   /** @type {Box[]} */
@@ -42,6 +52,7 @@ export function drawLabels(context, labels, colours, written = []) {
   const isInside = (/** @type {Box} */ box) =>
     box[0] > 0 && box[1] > 0 && box[2] < clientWidth && box[3] < clientHeight;
   context.save();
+  context.textAlign = "left";
   context.textBaseline = "middle";
   context.lineJoin = "round";
   for (const [number, label] of labels.entries()) {
@@ -63,6 +74,7 @@ export function drawLabels(context, labels, colours, written = []) {
     context.fillText(label.text, left, middle);
   }
   context.restore();
+  return texts;
 }
 
 /**
@@ -71,10 +83,10 @@ export function drawLabels(context, labels, colours, written = []) {
  * @param {number} width of its text, pixels
  * @returns {Box[]}
  */
-function boxesOf({ at: [x, y], gap, needed }, width) {
+function boxesOf({ at: [x, y], gap, needed, sides = PLACES }, width) {
   const distances = Array.from({ length: needed ? FARTHEST + 1 : 1 }, (_, lines) => gap + lines * HEIGHT_PX);
   return distances.flatMap((away) =>
-    PLACES.map(([right, down]) => {
+    sides.map(([right, down]) => {
       const [left, middle] = [x + right * (away + 3) - (width * (1 - right)) / 2, y + down * (away + HEIGHT_PX / 2)];
       return /** @type {Box} */ ([left - 2, middle - HEIGHT_PX / 2, left + width + 2, middle + HEIGHT_PX / 2]);
     }),

@@ -56,8 +56,9 @@ export function prepared(canvas) {
  * @param {CanvasRenderingContext2D} context
  * @param {string} colour
  * @param {number} gap_px
+ * @param {boolean} isCrossed whether the lines run both ways
  */
-export function hatching(context, colour, gap_px = 7) {
+export function hatching(context, colour, gap_px = 7, isCrossed = false) {
   const tile = document.createElement("canvas");
   tile.width = tile.height = gap_px * 2;
   const lines = /** @type {CanvasRenderingContext2D} */ (tile.getContext("2d"));
@@ -67,6 +68,10 @@ export function hatching(context, colour, gap_px = 7) {
   for (const start of [-gap_px * 2, 0, gap_px * 2]) {
     lines.moveTo(start - 2, gap_px * 2 + 2);
     lines.lineTo(start + gap_px * 2 + 2, -2);
+  }
+  if (isCrossed) {
+    lines.moveTo(0, 0);
+    lines.lineTo(gap_px * 2, gap_px * 2);
   }
   lines.stroke();
   return /** @type {CanvasPattern} */ (context.createPattern(tile, "repeat"));

@@ -1,7 +1,9 @@
 /** Converts between positions and pixels for one storey and the flights that touch it. A single floor is storey 0. */
 
+import { moveZone } from "./zones.js";
+
 /** @import {Building} from "../building.js" */
-/** @import {Coverage, FloorMap, MapArea, Point, Reach, Strip} from "../types.js" */
+/** @import {Coverage, FloorMap, MapArea, Point, Reach, Strip, Zone} from "../types.js" */
 /** @import {View} from "./view.js" */
 
 export class StoreyView {
@@ -87,6 +89,13 @@ export class StoreyView {
         const [outline, ...holes] = this.#inFrame([area.outline, ...(area.holes ?? [])]);
         return { ...area, outline, holes };
       });
+  }
+
+  /** The zones that are shown, in the frame. @param {Zone[]} zones */
+  zonesOf(zones) {
+    return zones
+      .filter(({ middle }) => this.shows(middle))
+      .map((zone) => moveZone(zone, (position) => this.building.inFrame(position)));
   }
 
   /**
