@@ -10,6 +10,7 @@ from launcher.editor.scenario.building_keys import point_to_maps, state_floor
 from launcher.editor.scenario.proposal import compare_lines
 from launcher.editor.scenario.scenario_check import find_refusal
 from launcher.editor.scenario.scenario_reading import find_fault, text_of, with_text
+from launcher.editor.scenario.zone_keys import point_to_masks
 from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, name_maps, scenario_of
 from launcher.editor.storeys.building_files import make_building_maps, make_building_scenario
 from launcher.editor.storeys.laying import whole_floor
@@ -37,6 +38,7 @@ def make_files(draft: AnyDraft, scenario: Path, picture: Path) -> FilesToSave:
 
     is_copy = Path(copy.file).name != scenario.name
     text = point_to_maps(state_floor(text_of(copy), draft, name), draft, name, is_copy=is_copy)
+    text = point_to_masks(text, Path(copy.file).parent, scenario.parent)
     saved = ScenarioCopy(str(scenario), with_text(copy, text).content)
     lines = () if is_copy else (*copy.unasked, *compare_lines(text_of(copy), text)[0])
 

@@ -20,6 +20,7 @@ from launcher.simulate.sizing.answer import BasePlace, Remedy
 from planning.building_limits import MOST_TURNS, LiftKind
 from planning.environment.plan_doubts import DoubtKind
 from planning.map_files.storeys.drawn_building import Corner
+from planning.world.shown_zone import ShownZone
 from protocol.messages import Point
 
 _Text: TypeAlias = Annotated[str, Meta(max_length=1000)]
@@ -365,6 +366,8 @@ class ScenarioView(Struct, frozen=True, kw_only=True):
     """Why ``sightline check`` would refuse the scenario."""
     marks: list[MarkView] = []
     """The positions on the shown storey."""
+    zones: list[ShownZone] = []
+    """The zones on the shown storey, in the building's frame."""
 
 
 class DraftView(Struct, frozen=True, kw_only=True):

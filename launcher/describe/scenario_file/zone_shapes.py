@@ -14,7 +14,7 @@ from launcher.describe.scenario_file.scenario import ScenarioFault
 from launcher.describe.scenario_file.shape_keys import list_corners
 from launcher.describe.scenario_file.zone_tables import ZoneTable
 from launcher.wording import text_of_bounds
-from planning.environment.named_rooms import plain_name
+from planning.environment.named_rooms import Room, plain_name
 from planning.world.zone import Ring, Zone
 
 if TYPE_CHECKING:
@@ -38,7 +38,7 @@ def lay_zones(file: Path, tables: Sequence[ZoneTable], floor: Environment) -> tu
         key = f"{file}: zones[{index}]"
         _check_storey(key, table, floor)
         if table.room:
-            shape = _find_rooms(key, table, floor)
+            shape = _unite_rooms(key, table, floor)
         elif table.mask:
             shape = _read_mask(key, file.parent / table.mask, table, floor)
         else:
@@ -59,6 +59,16 @@ def lay_zones(file: Path, tables: Sequence[ZoneTable], floor: Environment) -> tu
     return tuple(zones)
 
 
+def find_rooms(floor: Environment, name: str, storey: str) -> list[Room]:
+    """The rooms that a zone's keys ``room`` and ``storey`` mean. The name may be in any letter case."""
+    wanted = plain_name(name).casefold()
+    return [room for room in _list_rooms(floor, storey) if room.name.casefold() == wanted]
+
+
+def _list_rooms(floor: Environment, storey: str) -> list[Room]:
+    return [room for room in floor.rooms if storey in ("", floor.space.name_storey(room.outline[0]))]
+
+
 def _check_storey(key: str, table: ZoneTable, floor: Environment) -> None:
     names = _name_storeys(floor)
     if table.storey and table.storey not in names:
@@ -66,14 +76,11 @@ def _check_storey(key: str, table: ZoneTable, floor: Environment) -> None:
         raise ScenarioFault(f"{key}.storey is '{table.storey}'; {remedy}")
 
 
-def _find_rooms(key: str, table: ZoneTable, floor: Environment) -> BaseGeometry:
-    """The union of the rooms with the table's name, in any letter case."""
-    rooms = [room for room in floor.rooms if table.storey in ("", floor.space.name_storey(room.outline[0]))]
-    wanted = plain_name(table.room).casefold()
-    if shapes := [room.polygon for room in rooms if room.name.casefold() == wanted]:
+def _unite_rooms(key: str, table: ZoneTable, floor: Environment) -> BaseGeometry:
+    if shapes := [room.polygon for room in find_rooms(floor, table.room, table.storey)]:
         return shapely.union_all(shapes)
 
-    names = list(dict.fromkeys(room.name for room in rooms))
+    names = list(dict.fromkeys(room.name for room in _list_rooms(floor, table.storey)))
     if near := difflib.get_close_matches(table.room, names, n=1):
         remedy = f"did you mean '{near[0]}'"
     elif names:

@@ -1,7 +1,8 @@
 /** Shows the editor's state in the header and the side panel. Names from users and files are never read as HTML. */
 
-import { drawSmall } from "./drawing.js";
+import { drawSmall, zonesOf } from "./drawing.js";
 import { fill, keep, part, setText } from "./lists.js";
+import { KEEP_OUT, looksOf, SLOW } from "./map/zones.js";
 import { beside, instruct, isOpen, STEPS, stepsOf } from "./steps.js";
 import { sentence } from "./words.js";
 
@@ -151,6 +152,7 @@ function showPlan({ draft, step, ruler }) {
 function showLegend({ draft, step, work }) {
   const floor = step === "plan" || step === "scale" ? null : draft?.floor;
   const isChecked = floor && step === "floor";
+  const zones = draft ? looksOf(zonesOf(draft, step)) : [];
   const entries = [
     isChecked && ["floor", "floor"],
     isChecked && draft?.bounds && ["left-out", "wall or left out"],
@@ -161,6 +163,8 @@ function showLegend({ draft, step, work }) {
     floor?.cut_off.length && ["cut-off", "cut off"],
     floor?.unexplored.length && ["unexplored", "unexplored"],
     isChecked && draft?.strokes.length && ["drawn", "drawn by you"],
+    zones.includes(KEEP_OUT) && ["keep-out", KEEP_OUT.name],
+    zones.includes(SLOW) && ["slow", SLOW.name],
     step === "run" && work?.sizing?.weak_places.length && ["weak", "contact broke here; 1 is the worst place"],
   ].filter((entry) => Array.isArray(entry));
   keep(part("legend"), entries, String, (entry, [look, text]) => {

@@ -1,6 +1,6 @@
 /** What the editor's server sends; launcher/editor/messages.py explains each field. Metres, map frame. */
 
-import type { Point } from "./types.js";
+import type { Point, Zone } from "./types.js";
 
 export type Rings = Point[][];
 export type Option = [key: string, value: string];
@@ -93,6 +93,8 @@ export interface Scenario {
   is_readable: boolean;
   fault: string;
   marks: Mark[];
+  /** In the building's frame. */
+  zones: Zone[];
 }
 
 export interface Draft {

@@ -4,6 +4,7 @@ import { drawLabels } from "./map/labels.js";
 import { drawBase, drawPerson, drawRobot, drawRouter, drawTarget, FONT } from "./map/marks.js";
 import { hatching } from "./map/palette.js";
 import { View } from "./map/view.js";
+import { drawZones, labelZones, moveZone } from "./map/zones.js";
 import { toPlan } from "./poses.js";
 import { ORDER, showsTeam } from "./steps.js";
 import { distance_m } from "./words.js";
@@ -53,14 +54,16 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
   if (step === "floor") drawDoubts(context, sheet, draft.doubts, asked);
   const leftOut = draft.doubts.filter(({ kind }) => kind === "flight" || kind === "lift");
   if (step === "stairs") drawDoubts(context, sheet, leftOut, undefined);
+  const shown = draft.building?.storeys[draft.building.shown];
+  const onPlan = (/** @type {Point} */ position) => (shown ? toPlan(shown.pose, position) : position);
+  const zones = zonesOf(draft, step).map((zone) => moveZone(zone, onPlan));
+  drawZones(context, zones, view, colours);
   const marks = ORDER.indexOf(step) >= ORDER.indexOf("floor") ? marksOf(draft, step) : [];
   const markers = marks.map(({ position }) => position);
   const isNamed = ORDER.indexOf(step) >= ORDER.indexOf("rooms");
   const written = isNamed ? drawRoomNames(context, sheet, draft.rooms, step, markers) : [];
   if (draft.building && !["plan", "scale"].includes(step)) drawBuilding(context, sheet, draft.building, step, flight);
   const labels = marks.map((mark) => drawMark(context, sheet, mark));
-  const shown = draft.building?.storeys[draft.building.shown];
-  const onPlan = (/** @type {Point} */ position) => (shown ? toPlan(shown.pose, position) : position);
   if (showsTeam(step) && draft.team) {
     const { base } = draft.team;
     const better = step === "run" && sizing?.places.find(({ chosen, suggested }) => chosen && !suggested);
@@ -74,10 +77,15 @@ export function drawDraft(context, sheet, { draft, step, picture, ruler, sizing,
     const at = view.toScreen(onPlan(position));
     if (storey === (shown?.name ?? "")) drawTag(context, String(number), at, colours.broken, colours["on-solid"]);
   }
-  drawLabels(context, labels, colours, written);
+  drawLabels(context, [...labels, ...labelZones(zones, view, colours)], colours, written);
   if (sheet.sketch) drawSketch(context, sheet, sheet.sketch, !draft.needs_scale);
   else if (step === "scale" && ruler) drawSketch(context, sheet, ruler, ruler === draft.ruler);
   if (sheet.aims) drawCross(context, view.toScreen(view.center), colours.ink);
+}
+
+/** The zones that a step shows. @param {Draft} draft @param {Step} step */
+export function zonesOf({ scenario }, step) {
+  return scenario && ORDER.indexOf(step) >= ORDER.indexOf("floor") ? scenario.zones : [];
 }
 
 /**

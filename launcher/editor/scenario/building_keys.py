@@ -13,6 +13,7 @@ from launcher.describe.scenario_file.scenario import Scenario
 from launcher.editor.draft import EditRefused
 from launcher.editor.scenario.positions import find_mentions, list_positions, person_paths
 from launcher.editor.scenario.toml_text import TomlText
+from launcher.editor.scenario.zone_keys import list_zones, stated_storey
 from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, name_maps
 from planning.building_limits import STOREY_HEIGHT_M
 from planning.map_files.storeys.drawn_building import DrawnLift, DrawnStairs
@@ -122,7 +123,7 @@ def _state_tables(
 
 
 def leave_storey(text: TomlText, storey: str) -> TomlText:
-    """Remove the goals, routers and robots' starts on a storey.
+    """Remove the goals, routers, robots' starts and zones on a storey.
 
     Raises:
         EditRefused: the base station or a person starts there.
@@ -137,4 +138,8 @@ def leave_storey(text: TomlText, storey: str) -> TomlText:
             text = text.remove(position.path[:-1])
         else:
             text = text.remove(position.path[:2] if position.path[0] == "routers" else position.path)
+
+    for path, table in list_zones(text):
+        if stated_storey(table) == storey:
+            text = text.remove(path)
     return text

@@ -64,10 +64,12 @@ def move_positions(text: TomlText, storeys: tuple[str | None, ...], move: Callab
 
 
 def find_mentions(text: TomlText, storey: str) -> list[KeyPath]:
-    """The paths of all values that name a storey: in positions, boxes, stairs and lifts."""
+    """The paths of all values that name a storey: in positions, boxes, stairs, lifts and zones."""
 
     def search(value: Any, path: KeyPath) -> Iterator[KeyPath]:
         if isinstance(value, dict):
+            if path[:1] == ("zones",) and value.get("storey") == storey:
+                yield (*path, "storey")
             for name in (name for name in value if name not in ("options", "channels")):
                 yield from search(value[name], (*path, name))
         elif isinstance(value, list):

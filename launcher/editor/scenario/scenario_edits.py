@@ -18,15 +18,18 @@ from launcher.describe.starter.storey_chains import StoreyChains
 from launcher.describe.starter.storey_ways import storey_around
 from launcher.editor.draft import EditRefused, ScenarioCopy
 from launcher.editor.messages import (
+    AddStroke,
     ChooseRobots,
     Consent,
     DraftEdit,
     LayStorey,
+    NameRoom,
     NameStorey,
     PlaceSomebody,
     RemoveStorey,
     SetNorth,
     SetScale,
+    SettleDoubts,
     StoreyEdit,
     TakeAnswer,
 )
@@ -38,6 +41,7 @@ from launcher.editor.scenario.proposal import Proposal, loses_comment
 from launcher.editor.scenario.scenario_reading import find_fault, parse_copy, parse_text, text_of
 from launcher.editor.scenario.scenario_view import stated_kind
 from launcher.editor.scenario.toml_text import TomlText
+from launcher.editor.scenario.zone_keys import follow_rooms, list_zones, move_zones, stated_storey
 from launcher.editor.storeys.building_draft import (
     AnyDraft,
     BuildingDraft,
@@ -106,6 +110,8 @@ def edit_with_scenario(draft: AnyDraft, edit: DraftEdit | StoreyEdit, consent: C
     edited = edit_any(draft, edit)
     if isinstance(edit, SetScale | LayStorey):
         return _follow_plan(draft, edited, consent)
+    if isinstance(edit, NameRoom | AddStroke | SettleDoubts):
+        edited = _follow_rooms(draft, edited, consent)
     return follow_building(draft, edited, consent, edit)
 
 
@@ -156,7 +162,7 @@ def _describe_building(draft: AnyDraft) -> object:
 
 
 def _follow_plan(before: AnyDraft, after: AnyDraft, consent: Consent) -> AnyDraft:
-    """Offer to keep the team's positions at their places on a plan that has been scaled, shifted or turned."""
+    """Offer to keep positions and zones at their places on a plan that has been scaled, shifted or turned."""
     old_bounds, new_bounds = (read_draft(shown_plan(draft)).bounds for draft in (before, after))
     factor = new_bounds[2] / old_bounds[2] if old_bounds and new_bounds and old_bounds != new_bounds else 1.0
     old, new = (draft.storey.pose if isinstance(draft, BuildingDraft) else StoreyPose() for draft in (before, after))
@@ -168,8 +174,27 @@ def _follow_plan(before: AnyDraft, after: AnyDraft, consent: Consent) -> AnyDraf
         x, y = old.to_plan(point)
         return new.to_building((factor * x, factor * y))
 
-    reason = "These positions can keep their places on the plan, or their coordinates."
-    return _apply(after, lambda text, _: Proposal(text, move_positions(text, names, move), reason), consent)
+    def propose(text: TomlText, _: Scenario) -> Proposal:
+        reason = "These positions can keep their places on the plan, or their coordinates."
+        if any(table.get("mask") and stated_storey(table) in names for _, table in list_zones(text)):
+            reason += " A zone's mask keeps its coordinates, so adapt the origin and the resolution in its file."
+        return Proposal(text, move_zones(move_positions(text, names, move), names, move), reason)
+
+    return _apply(after, propose, consent)
+
+
+def _follow_rooms(before: AnyDraft, after: AnyDraft, consent: Consent) -> AnyDraft:
+    """Offer to keep the zones on their rooms. Any correction of a floor may give its numbered rooms other numbers."""
+    copy = scenario_of(after)
+    if copy is None or find_fault(copy) or not any(zone.room for zone in parse_copy(copy).zones):
+        return after
+    try:
+        floors = whole_floor(before), whole_floor(after)
+    except EditRefused:  # without a floor, the scenario cannot be saved either
+        return after
+
+    reason = "A zone names a room whose name changes. The zone can stay on that room, or keep its keys."
+    return _apply(after, lambda text, _: Proposal(text, follow_rooms(text, *floors), reason), consent)
 
 
 def _choose_robots(draft: AnyDraft, edit: ChooseRobots, consent: Consent) -> AnyDraft:

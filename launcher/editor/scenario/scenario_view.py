@@ -8,9 +8,10 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from launcher.describe.scenario_file.ground import Ground
+from launcher.describe.scenario_file.ground import Ground, fit_to_map
 from launcher.describe.scenario_file.robot_tables import is_outpaced
 from launcher.describe.scenario_file.scenario import Scenario
+from launcher.describe.scenario_file.zone_shapes import lay_zones
 from launcher.describe.starter.chain_reach import ChainReach
 from launcher.describe.starter.in_the_way import describe_obstruction
 from launcher.describe.starter.kinds import GENERIC, KINDS, OfferedKind
@@ -28,6 +29,7 @@ from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, turn
 from launcher.editor.storeys.laying import whole_floor
 from launcher.editor.team_choice import offer_team
 from planning.environment import Environment
+from planning.world.shown_zone import ShownZone, show_zones
 from protocol.messages import Point
 
 
@@ -48,7 +50,8 @@ def view_scenario(view: DraftView, draft: AnyDraft, copy: ScenarioCopy, *, with_
         for position in (base, start, *others)
         if (point := _on_shown_plan(draft, position))
     ]
-    view = replace(view, scenario=ScenarioView(file=name, fault=fault, marks=marks))
+    zones = _view_zones(copy, floor, draft.shown if isinstance(draft, BuildingDraft) else 0) if floor else []
+    view = replace(view, scenario=ScenarioView(file=name, fault=fault, marks=marks, zones=zones))
     if not with_team:
         return view
 
@@ -68,6 +71,27 @@ def stated_kind(copy: ScenarioCopy) -> OfferedKind:
     shared = {key: value for key, value in stated.items() if key != "starts" and not isinstance(value, dict)}
     outline = {"footprint": robots.footprint, "radius_m": robots.radius_m} if "footprint" in shared else {}
     return OfferedKind(offered.name, offered.model, shared | outline)
+
+
+@lru_cache(maxsize=8)
+def _view_zones(copy: ScenarioCopy, floor: Environment, storey: int) -> list[ShownZone]:
+    """The zones of a valid scenario on one storey, in the building's frame; none if a zone does not fit the floor."""
+    try:
+        zones = lay_zones(Path(copy.file), parse_copy(copy).zones, floor)
+    except ValueError:  # the scenario's view has the refusal
+        return []
+
+    layer = floor.layers[storey]
+    in_frame = floor.space.in_frame
+    return [
+        replace(
+            zone,
+            outline=tuple(map(in_frame, zone.outline)),
+            holes=tuple(tuple(map(in_frame, hole)) for hole in zone.holes),
+            middle=in_frame(zone.middle),
+        )
+        for zone in show_zones(zones, (layer.unwalled or layer).polygon)
+    ]
 
 
 def _on_shown_plan(draft: AnyDraft, position: StatedPosition) -> Point | None:
@@ -91,8 +115,8 @@ def _read_team(copy: ScenarioCopy, floor: Environment | None) -> DraftTeam:
     warnings = [_describe_pace(scenario)]
     if floor is not None:
         with contextlib.suppress(ValueError):  # the scenario's view has the refusal
-            file = Path(copy.file)
-            rough = ChainReach(OpenedScenario(file, scenario, Ground(file, floor))).count_roughly()
+            ground = Ground(Path(copy.file), floor)
+            rough = ChainReach(OpenedScenario(ground.file, fit_to_map(scenario, ground), ground)).count_roughly()
             warnings += describe_doors(storey_around(floor, base), base, kind), describe_obstruction(floor, base)
         if floor.building is not None and robots.number and (robots.starts or not robots.climbs):
             shares = describe_shares(count_starts(floor.building, robots.starts or (base,) * robots.number))

@@ -12,7 +12,7 @@ import shapely
 
 from launcher.describe.starter.map_origin import describe_origin
 from launcher.editor.draft import EditRefused
-from launcher.editor.editing import floor_of
+from launcher.editor.editing import survey_of
 from launcher.editor.reading import read_draft
 from launcher.editor.rooms import number_rooms
 from launcher.editor.storeys.building_draft import AnyDraft, BuildingDraft, StoreyDraft, StoreyPose
@@ -35,8 +35,8 @@ def lay_storey(storey: StoreyDraft) -> Environment | None:
 
 
 def whole_floor(draft: AnyDraft) -> Environment:
-    """The floor of a plan or of a building. Raises EditRefused if there is none."""
-    return stack_draft(draft) if isinstance(draft, BuildingDraft) else floor_of(draft)
+    """The floor of a plan or of a building, with the rooms that would be saved. Raises EditRefused without one."""
+    return stack_draft(draft) if isinstance(draft, BuildingDraft) else number_rooms(draft, survey_of(draft))
 
 
 def stack_draft(draft: BuildingDraft) -> BuildingFloor:
