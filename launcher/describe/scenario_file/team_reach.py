@@ -72,8 +72,18 @@ def shortest_chain(shares: Sequence[float], aim: float = PRACTICALLY_ALL) -> int
 
 
 def count_chain(roadmap: Roadmap) -> int:
-    """The number of relays with which a static chain reaches practically all of the person's floor."""
-    return shortest_chain(tally_shares(count_for_contact(roadmap, spread_spots(_walked_floor(roadmap)))))
+    """The number of relays with which a static chain of the team's kind reaches practically all that it can reach."""
+    team = roadmap.team
+    among = _may_hold_relay(roadmap, team.robots, count_carried(team))
+    spots = spread_spots(_walked_floor(roadmap))
+    return shortest_chain(tally_shares(roadmap.relays_needed(spots, among, is_ranged=needs_sight(team))))
+
+
+def _may_hold_relay(roadmap: Roadmap, robots: Collection[str], carried: int) -> Bools | bool:
+    """The placements (N,) to which these robots can drive; True if a person brings some of the ``carried`` routers."""
+    team = roadmap.team
+    by_hand = carried > 0 and any(router.carried_by in team.persons for router in team.routers.values())
+    return by_hand or are_driven(roadmap, robots)
 
 
 def _walked_floor(roadmap: Roadmap) -> Environment:
@@ -95,10 +105,8 @@ def are_in_reach(
     Raises:
         ValueError: the map cannot be planned on.
     """
-    team = roadmap.team
-    is_ranged |= needs_sight(team)
-    by_hand = carried > 0 and any(one.carried_by in team.persons for one in team.routers.values())
-    relays = roadmap.relays_needed(points, by_hand or are_driven(roadmap, robots), is_ranged=is_ranged)
+    is_ranged |= needs_sight(roadmap.team)
+    relays = roadmap.relays_needed(points, _may_hold_relay(roadmap, robots, carried), is_ranged=is_ranged)
     return np.asarray((relays != NO_CHAIN) & (relays <= len(robots) + carried))
 
 

@@ -116,7 +116,7 @@ class ChainReach:
 
         if self.scenario.radio.links == "radio":
             # A link passes a ceiling too, so the storeys share their chains. But no robot on wheels changes its storey.
-            robots = max(self.persons * chain, len(wheeled.needs) if wheeled else 0)
+            robots = max(self.persons * chain, len(wheeled.served) if wheeled else 0)
         elif wheeled:
             robots = (self.persons - 1) * wheeled.most_needed + sum(wheeled.wanted.values())
         else:

@@ -82,15 +82,17 @@ class StoreyChains:
         """As :meth:`relays_needed`, but a link to the person's device suffices."""
         return self._count(points, self._last_for_contact)
 
+    @property
+    def served(self) -> list[int]:
+        """The :attr:`storeys`, without those on which no link could reach a wheeled robot."""
+        home = self.storeys[0]
+        return [storey for storey in self.storeys if self.climbs or storey == home or self._relays[:, storey].any()]
+
     @cached_property
     def needs(self) -> dict[int, int]:
-        """Map each of the :attr:`storeys` to the most robots that any chain has on that storey, but at least one.
-
-        A storey is left out if no link could reach a wheeled robot on it.
-        """
+        """Map each :attr:`served` storey to the most robots that any chain has on that storey, but at least one."""
         most = self._by_storey(self._probes, self._last)[0].max(axis=0, initial=1)
-        served = [one for one in self.storeys if self.climbs or one == self.storeys[0] or self._relays[:, one].any()]
-        return {storey: int(most[storey]) for storey in served}
+        return {storey: int(most[storey]) for storey in self.served}
 
     @cached_property
     def by_stairs(self) -> set[int]:

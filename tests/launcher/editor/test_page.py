@@ -130,6 +130,7 @@ def test_a_picture_becomes_a_running_mission_by_clicks(page: Page, tmp_path: Pat
         page.mouse.click(*at(9, 10))
         page.fill("#north", "90")
         page.click("#next")
+        shows("#rough", re.compile(rf"about {page.input_value('#count')} robots?\."))
         page.fill("#count", "2")
         page.click("#next")
 

@@ -28,16 +28,16 @@ def _beside_the_map(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     Path("winding.json").write_text(json.dumps({"outer": WINDING}))
 
 
-def write_scenario(person: str = "", radio: str = "") -> str:
+def write_scenario(person: str = "", tables: str = "") -> str:
     Path("team.toml").write_text(
         'map = "winding.json"\n[base]\nposition = [1, 1]\n[robots]\ncount = 1\n'
-        f"[agent]\nstart = [4, 1]\nannounces = false\n{person}\n{radio}"
+        f"[agent]\nstart = [4, 1]\nannounces = false\n{person}\n{tables}"
     )
     return "team.toml"
 
 
 def test_by_radio_no_robot_has_to_see_the_person() -> None:
-    reach = ChainReach(open_scenario(write_scenario(radio=BY_RADIO)))
+    reach = ChainReach(open_scenario(write_scenario(tables=BY_RADIO)))
 
     assert reach.robots_to_range.max() == 2
     assert reach.shares[1] == 1.0
@@ -49,6 +49,14 @@ def test_by_sight_each_corner_takes_a_relay_and_two_robots_go_ahead() -> None:
 
     assert reach.shares[0] == pytest.approx(24 / 46, abs=0.02)
     assert reach.count_roughly() == 2 + 2
+
+
+def test_no_relay_is_counted_in_a_keep_out_zone() -> None:
+    """The zone holds the second corner and the last leg, which the person still walks in."""
+    reach = ChainReach(open_scenario(write_scenario(tables="[[zones]]\nbox = [10, 5, 15, 10]\n")))
+
+    assert reach.spots[:, 0].max() > 14.0
+    assert reach.shares[-1] == pytest.approx(40 / 46, abs=0.03)
 
 
 @pytest.mark.parametrize("steps", [True, False])

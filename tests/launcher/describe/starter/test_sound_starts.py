@@ -173,3 +173,12 @@ def test_robots_that_climb_stay_at_the_base_station_while_those_on_wheels_form_a
     assert_linked(OpenedScenario(mixed.file, scenario, mixed.ground), 12)
     assert np.linalg.norm(np.subtract(scenario.robots.starts[2], scenario.base.position)) < 1.5
     assert {*map(mixed.ground.environment.building.storey_of, scenario.robots.starts)} == {0, 1, 2}
+
+
+@pytest.mark.long
+def test_no_warning_counts_a_chain_over_stairs_that_the_robots_cannot_take(tmp_path: Path) -> None:
+    opened = start(write_house(tmp_path, "bent"), None)
+
+    warnings = prepare(opened.file, print, opened.read, only_checks=True).warnings
+
+    assert [warning.partition(" the storeys")[0] for warning in warnings] == ["no robot can get to", "no link reaches"]
