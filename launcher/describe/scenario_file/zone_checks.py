@@ -56,12 +56,18 @@ def check_zones(file: Path, scenario: Scenario, mission: Mission, roadmap: Roadm
     places: dict[str, Point] = {}
     for table, person in scenario.person_tables.items():
         places |= {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
-    return tuple(
-        f"keep-out zones leave the robots no position from which a chain reaches {key} {text_of(place, building)}: "
-        "contact will break there"
-        for key, place in places.items()
-        if mission.robots and roadmap.is_barred(place) and roadmap.relays_needed([place])[0] == NO_CHAIN
-    )
+    barred = {key: place for key, place in places.items() if mission.robots and roadmap.is_barred(place)}
+    return tuple(warning for key, place in barred.items() if (warning := _warn_of_hidden(roadmap, key, place)))
+
+
+def _warn_of_hidden(roadmap: Roadmap, key: str, place: Point) -> str:
+    """Say what a person loses at a position from which zones keep the robots; empty if nothing."""
+    where = f"{key} {text_of(place, roadmap.world.free.building)}"
+    if roadmap.relays_needed([place], is_ranged=False)[0] == NO_CHAIN:
+        return f"keep-out zones leave the robots no link to {where}: contact is likely to break there"
+    if roadmap.relays_needed([place], is_ranged=True)[0] == NO_CHAIN:
+        return f"keep-out zones leave the robots no line of sight to {where}: only radio through walls reaches it"
+    return ""
 
 
 def object_to_start(mission: Mission, floor: Environment, position: Point, clear_m: float) -> str:

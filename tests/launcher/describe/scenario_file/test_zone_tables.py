@@ -94,7 +94,7 @@ def test_a_goal_that_a_zone_hides_gets_a_warning_and_no_refusal(tmp_path):
     more = f'{TWO_ROBOTS}\nagent.behaviour = "script"\nagent.goals = [[15.5, 18.5], [0.5, 16.2]]'
     warnings = checked(write(tmp_path, 'room = "Library"', 'room = "Office 4"', more=more)).warnings
     (warning,) = (text for text in warnings if "keep-out" in text)
-    assert "agent.goals[1] [0.5, 16.2]: contact will break there" in warning
+    assert "no link to agent.goals[1] [0.5, 16.2]: contact is likely to break" in warning
 
 
 @pytest.mark.parametrize(
