@@ -29,7 +29,7 @@ def read_keep_out_mask(path: Path, floor: Environment) -> BaseGeometry:
     grid = GridFile(path)
     occupied = read_occupied(grid)
     rows, columns = np.nonzero(occupied)
-    centres = grid.to_map(np.column_stack([columns, rows]) + 0.5)
+    centres = grid.to_map(np.column_stack([columns, rows]).astype(np.float64) + 0.5)
     is_on_floor = shapely.contains_xy(floor.polygon.buffer(-grid.resolution_m, join_style="mitre"), *centres.T)
     occupied[rows[~is_on_floor], columns[~is_on_floor]] = False
 
