@@ -192,7 +192,7 @@ def _tables() -> dict[str, type[msgspec.Struct]]:
     types = get_type_hints(Scenario)
     types["anchor"] = get_args(types["anchor"])[0]  # it may be left out
     types |= {"storeys": get_args(types["storeys"])[1]} | {
-        name: get_args(types[name])[0] for name in ("stairs", "lifts")
+        name: get_args(types[name])[0] for name in ("stairs", "lifts", "zones")
     }
     return {name: kind for name, kind in types.items() if isinstance(kind, type) and issubclass(kind, msgspec.Struct)}
 
