@@ -59,8 +59,8 @@ class _ForEachPerson(CostTerm):
 def choose_moves(scene: MoveScene, leash: Callable[[], KeptLinks] | None = None) -> list[ChosenMove]:
     """The move of each robot, by its row in the lineup, given the scene of the first person.
 
-    The costs that the robots' moves have already are added to those of the built-in terms. If the leash will check
-    this plan, pass ``leash``: a function that returns the team's present links.
+    The caller enters the costs of a user's terms into each robot's ``costs`` beforehand. If the leash will check this
+    plan, pass ``leash``: a function that returns the team's present links.
 
     Complexity: O(k e M) for k robots, e links among the stops, and M positions of the forecast.
     """

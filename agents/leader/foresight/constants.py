@@ -1,4 +1,4 @@
-"""The weights of the default policy's costs, and how far it looks ahead.
+"""The constants of the default policy's costs, and how far it looks ahead.
 
 A *move* is a robot's drive of a few metres, and a *moment* is a time step of a move or of a forecast. The *standing*
 chain is that of the last plan. The *named* chain is the one that the new plan reports.

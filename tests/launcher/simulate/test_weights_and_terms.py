@@ -17,10 +17,12 @@ from launcher.simulate.virtual_team import simulate
 from launcher.simulate.workers.packing import Packer
 from protocol.messages import AlarmReport
 from tests.agents.policies.terms import HALL, HERE
+from tests.endings import until
 from tests.launcher.simulate.evaluation.scenes import read_table
 from tests.places import ROOT
 
-WALLS = "near_walls:NearWalls"
+WALLS = "hall_walls:NearWalls"
+"""The example term, in a module whose name no other test imports."""
 
 SCENARIO = """\
 map = "hall.json"
@@ -43,9 +45,9 @@ TEAMS = {
 def write_hall(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", [*sys.path])  # a command adds the present folder
-    monkeypatch.delitem(sys.modules, "near_walls", raising=False)
+    monkeypatch.delitem(sys.modules, "hall_walls", raising=False)
     HALL.save(tmp_path / "hall.json")
-    shutil.copy(ROOT / "examples" / "near_walls.py", tmp_path)
+    shutil.copy(ROOT / "examples" / "near_walls.py", tmp_path / "hall_walls.py")
 
     def write(options, planner="policy", more="", starts_s=99):
         text = SCENARIO.format(team=TEAMS[planner], options=options, starts_s=starts_s)
@@ -55,19 +57,27 @@ def write_hall(tmp_path, monkeypatch):
     return write
 
 
-def run(file, duration_s):
+def run(file, duration_s, **arguments):
     ready = prepare(file, lambda _: None)
-    return simulate(ready.mission, ready.environment, duration_s=duration_s, casting=ready.casting)
+    return simulate(ready.mission, ready.environment, duration_s=duration_s, casting=ready.casting, **arguments)
+
+
+def wall_distances_m(positions):
+    return np.minimum(positions, np.subtract((20.0, 8.0), positions)).min(axis=1)
 
 
 def last_wall_distances_m(trace):
-    ends = np.array([trail.positions[-1] for trail in trace.trails if trail.role == "robot"])
-    return np.minimum(ends, (20.0, 8.0) - ends).min(axis=1)
+    return wall_distances_m([trail.positions[-1] for trail in trace.trails if trail.role == "robot"])
 
 
-@pytest.mark.parametrize(("planner", "duration_s"), [("policy", 5.0), ("posts", 12.0)])
-def test_the_example_term_moves_the_robots_to_the_walls(write_hall, planner, duration_s):
-    plain, weighted = (run(write_hall(options, planner), duration_s) for options in ("", f'"{WALLS}" = 100'))
+def are_at_walls(team):
+    return wall_distances_m([team.peers[name].place for name in ("robot1", "robot2")]).max() < 1.0
+
+
+@pytest.mark.parametrize("planner", TEAMS)
+def test_the_example_term_moves_the_robots_to_the_walls(write_hall, planner):
+    weighted = run(write_hall(f'"{WALLS}" = 100', planner), 20.0, conduct=until(are_at_walls))
+    plain = run(write_hall("", planner), weighted.duration_s)
     assert last_wall_distances_m(weighted).max() < 1.0 and last_wall_distances_m(plain).min() > 2.0
 
     figures = measure(weighted, HALL)
@@ -108,7 +118,7 @@ def test_a_sweep_adds_a_term_and_the_recording_shows_it_by_its_name(write_hall, 
 
 def test_a_term_travels_to_other_machines(write_hall):
     packed = Packer(sends_modules=True).pack(prepare(write_hall(f'"{WALLS}" = 1'), lambda _: None).casting)
-    assert packed.has_plug_ins and "near_walls.py" in dict(packed.files)
+    assert packed.has_plug_ins and "hall_walls.py" in dict(packed.files)
 
 
 def test_a_term_that_fails_later_raises_the_alarm_and_fails_the_mission(write_hall):
