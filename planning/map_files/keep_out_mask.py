@@ -14,6 +14,9 @@ from planning.environment import Environment
 from planning.map_files.grid_file import GridFile
 from planning.map_files.grid_image import read_occupied
 
+WALL_M: Final = 0.05
+"""A cell whose centre is this near to a wall shows that wall."""
+
 SMOOTHED_CELLS: Final = 0.75
 """The steps of the cells are smoothed by this many cells, outwards only."""
 
@@ -21,7 +24,7 @@ SMOOTHED_CELLS: Final = 0.75
 def read_keep_out_mask(path: Path, floor: Environment) -> BaseGeometry:
     """The polygons that cover a mask's occupied cells on a single floor; metres, map frame. They may be empty.
 
-    Masks are usually painted on a copy of the map, so the cells inside the floor's walls and next to them are left out.
+    Masks are usually painted on a copy of the map, so the cells that show the floor's walls are left out.
 
     Raises:
         BadGrid: the mask cannot be read.
@@ -30,7 +33,7 @@ def read_keep_out_mask(path: Path, floor: Environment) -> BaseGeometry:
     occupied = read_occupied(grid)
     rows, columns = np.nonzero(occupied)
     centres = grid.to_map(np.column_stack([columns, rows]).astype(np.float64) + 0.5)
-    is_on_floor = shapely.contains_xy(floor.polygon.buffer(-grid.resolution_m, join_style="mitre"), *centres.T)
+    is_on_floor = shapely.contains_xy(floor.polygon.buffer(-WALL_M, join_style="mitre"), *centres.T)
     occupied[rows[~is_on_floor], columns[~is_on_floor]] = False
 
     cells = shapely.buffer(_unite_cells(occupied), SMOOTHED_CELLS, join_style="mitre")

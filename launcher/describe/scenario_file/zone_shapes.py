@@ -39,12 +39,15 @@ def lay_zones(file: Path, tables: Sequence[ZoneTable], floor: Environment) -> tu
         _check_storey(key, table, floor)
         if table.room:
             shape = _unite_rooms(key, table, floor)
+            usual_name = find_rooms(floor, table.room, table.storey)[0].name
         elif table.mask:
             shape = _read_mask(key, file.parent / table.mask, table, floor)
+            usual_name = Path(table.mask).stem
         else:
             shape = _draw_polygon(key, table, floor)
+            usual_name = f"zone {index + 1}"
 
-        name = plain_name(table.name or table.room or Path(table.mask).stem) or f"zone {index + 1}"
+        name = plain_name(table.name) or plain_name(usual_name)
         for polygon in shapely.get_parts(shape):
             if polygon.area > 0.0:
                 outline, *holes = map(_list_ring, shapely.get_rings(polygon))

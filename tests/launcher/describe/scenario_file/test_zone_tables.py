@@ -43,7 +43,7 @@ def test_rooms_boxes_and_outlines_become_named_polygons(tmp_path):
     )
     zones = read_with_map(write(tmp_path, *tables))[0].laid_zones
 
-    assert [(zone.name, zone.speed_m_s) for zone in zones] == [("library", None), ("zone 2", 0.5), ("Wet", None)]
+    assert [(zone.name, zone.speed_m_s) for zone in zones] == [("Library", None), ("zone 2", 0.5), ("Wet", None)]
     assert shape_of(zones[0]).equals(shapely.box(11.0, 15.7, 20.5, 22.0))
     assert shape_of(zones[1]).equals(shapely.box(2, 8, 4, 9)) and shape_of(zones[2]).area == 1.0
 
