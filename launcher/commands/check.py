@@ -68,7 +68,11 @@ def _state_rough(preparation: Preparation) -> str:
     ground = preparation.ground
     if not (scenario.map and scenario.robot_count):
         return ""
-    reach = ChainReach(OpenedScenario(ground.file, scenario, ground))
+
+    try:
+        reach = ChainReach(OpenedScenario(ground.file, scenario, ground))
+    except ScenarioFault:  # the scenario is sound with its own starts, but the rough number ignores those
+        return "Rough answer: not computed, because it needs room for a robot beside the base station."
     return state_rough(reach.count_roughly(), len(scenario.placed_routers))
 
 

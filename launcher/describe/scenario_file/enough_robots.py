@@ -105,8 +105,9 @@ def check_robots_suffice(
             name = goals_of.get(place, "")
             for_contact = int(count_for_contact(roadmap, [point])[0])
             is_linked = bool(name) and for_contact <= count + own_routers[name]
-            if not beyond and not (is_linked and _needs_no_ranges(roadmap, name)):
-                beyond = f"{where} needs {counted(needed, 'robot')}"
+            is_located = bool(name) and _needs_no_ranges(roadmap, name)
+            if not beyond and not (is_linked and is_located):
+                beyond = f"{where} needs {counted(for_contact if is_located else needed, 'robot')}"
                 unranged = _UNRANGED if name in own_routers else _UNSEEN
                 remedy = unranged.format(table=table_of(name)) if is_linked else ""
         elif needed > most_relays:

@@ -82,3 +82,16 @@ def test_all_commands_and_the_editor_give_one_number_and_new_takes_it(radio: str
         assert re.findall(r"Rough answer, not simulated: about (\d+) robot", result.stdout) == [str(taken)]
         assert "Warning" not in result.stderr and "is expected to be covered" not in result.stdout
     assert in_editor.rough_count == in_editor.count == taken
+
+
+def test_check_accepts_a_sound_scenario_for_which_there_is_no_rough_number() -> None:
+    """The base station stands deep in a niche that no robot fits into, and the robot's start is given."""
+    niche = [[0, 0], [4, 0], [4, -5], [4.3, -5], [4.3, 0], [12, 0], [12, 6], [0, 6]]
+    Path("winding.json").write_text(json.dumps({"outer": niche}))
+    scenario = Path(write_scenario())
+    text = scenario.read_text().replace("[1, 1]", "[4.15, -4.5]").replace("count = 1", "starts = [[4.15, 3]]")
+    scenario.write_text(text)
+
+    result = sightline("check", str(scenario))
+
+    assert "is sound" in result.stdout and "Rough answer: not computed" in result.stdout
