@@ -11,7 +11,7 @@ from agents.leader.covering.costs import POST_TERMS
 from agents.leader.foresight.options import MOVE_TERMS, WEIGHT_NAMES
 from docs.site import term_table
 from tests.agents.leader.foresight.bends import BASE, BENDS
-from tests.agents.leader.foresight.test_cost_terms import drive
+from tests.agents.leader.foresight.plan_series import drive
 from tests.agents.policies.terms import HERE, PLANNERS, plan_in_hall
 
 EACH_PLANNER = pytest.mark.parametrize("planner", PLANNERS)
