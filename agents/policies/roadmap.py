@@ -88,8 +88,9 @@ class Roadmap:
         self._plan_chains = plan_chains
         self.briefing = briefing
         self.team = briefing.team
-        self.world = world.with_zones(Zones(briefing.zones, briefing.team.unsure_m, world.free.building))
-        """The floor, with the mission's zones."""
+        zones = briefing.zones if briefing.team.robots else ()
+        self.world = world.with_zones(Zones(zones, briefing.team.unsure_m, world.free.building))
+        """The floor, with the mission's zones. They mean nothing to a team without robots."""
         self._deployments = deployments
         self._planned: Roadmap | None = None
         self._robots = briefing.team.envelope

@@ -136,7 +136,7 @@ def outline_grid(
     from planning.environment.original_plan import OriginalPlan
     from planning.map_files.grid_outline import outline
 
-    free = _without_specks(cells.free, grid.speck_area_m2 / grid.resolution_m**2)
+    free = without_specks(cells.free, grid.speck_area_m2 / grid.resolution_m**2)
     if not free.any():
         raise BadGrid(f"{path}: the grid has no free cell: check 'negate', 'free_thresh' and 'mode' against the image")
     cell = None if containing is None else _cell_at(grid, containing, free)
@@ -319,7 +319,7 @@ def _bound_unwalled(
     beside = scipy.ndimage.binary_dilation(floor.cells)
     if not (beside & cells.unexplored).any():
         return None
-    part = _spacious_part(_without_specks(cells.free | cells.unexplored, 1), tolerance, floor.deepest_cell())
+    part = _spacious_part(without_specks(cells.free | cells.unexplored, 1), tolerance, floor.deepest_cell())
     if part is None:
         return None
     outlines = [grid.to_map(ring) for ring in outline(part.cells, part.depth, tolerance)]
@@ -339,7 +339,7 @@ def _cell_at(grid: GridFile, point: ArrayLike, free: Bools) -> tuple[int, int]:
     raise BadGrid(f"{grid.path}: {_name(point)} is not in a free cell of the grid: choose a point on free floor")
 
 
-def _without_specks(free: Bools, most_cells: float) -> Bools:
+def without_specks(free: Bools, most_cells: float) -> Bools:
     """Return the free cells, with specks made free.
 
     A group at the image's border is not a speck, because it may continue beyond the image.

@@ -5,17 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
-from itertools import pairwise
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 import numpy as np
 import shapely
 from shapely.geometry.base import BaseGeometry
 
 from planning.arrays import Floats
-from planning.building import Building
-from planning.environment import Environment
+from planning.space import Space
 from planning.world.zone import Zone
+
+if TYPE_CHECKING:  # a router's recorder imports this module, and must not load numba
+    from planning.building import Building
+    from planning.environment import Environment
 
 WALL_STRIP_M: Final = 0.05
 """Within this distance of a wall, the border of a zone is no barrier, because no robot gets there. So a room's outline
@@ -68,7 +70,8 @@ class Zones:
 
     def measure_delay_s(self, path: Floats, top_m_s: float) -> float:
         """How much longer the speed zones make a drive along a path (m, 2) of a robot with a top speed."""
-        left: BaseGeometry = shapely.MultiLineString([*pairwise(path.tolist())])
+        levels = Space.of(self.building).split(path)
+        left: BaseGeometry = shapely.MultiLineString([piece for piece in levels if len(piece) > 1])
         delay_s = 0.0
         for limit_m_s, shape in self.slow.items():
             delay_s += shapely.intersection(left, shape).length * max(1.0 / limit_m_s - 1.0 / top_m_s, 0.0)

@@ -327,6 +327,9 @@ class Advisor:
         """
         before_s, before = [*self._seen][-3:][0]
         now_s, states = self._seen[-1]
+        limit_m_s = self._tables().breaks[self._person.name].lowest_limit_m_s
+        standing_m_s = min(STANDING_SHARE * self._team.envelope.speed_m_s, 0.5 * limit_m_s)
+
         for name, state in states.items():
             path: Sequence[Point] = state.path
             speed_m_s = math.hypot(*state.velocity)
@@ -335,10 +338,10 @@ class Advisor:
             elif name in before and 0.0 < now_s - before_s < CALM_LOOK_S:
                 speed_m_s = math.dist(state.position, before[name].position) / (now_s - before_s)
 
-            drives = len(path) > 1 and speed_m_s > STANDING_SHARE * self._team.envelope.speed_m_s
+            drives = len(path) > 1 and speed_m_s > standing_m_s
             if not drives and is_measured and _sets_off(state):
                 path = state.path
-                speed_m_s = STANDING_SHARE * self._team.envelope.speed_m_s
+                speed_m_s = standing_m_s
                 drives = True
             yield MemberCourse(path, speed_m_s, name) if drives else MemberCourse((state.position,), robot=name)
 

@@ -234,6 +234,11 @@ class BreaksAhead:
         robots = (one for one in request.members if one.robot)
         return min((drive_s(fleet[one.robot], one.path[0], request.position, ()) for one in robots), default=math.inf)
 
+    @property
+    def lowest_limit_m_s(self) -> float:
+        """The lowest speed limit of the mission's zones; infinite without speed zones."""
+        return min(self._roadmap.world.zones.slow, default=math.inf)
+
     def is_at_frontier(self, position: Point) -> bool:
         """Whether unexplored space is near. A standing person may hide that space from the scanners."""
         frontier = self._roadmap.world.frontier

@@ -49,19 +49,19 @@ class ZoneExit:
             self._plan = None
             return None
 
-        if self._plan is None or self._plan[0] is not floor or not _is_near(self._plan[1], position, body.clear_m):
+        if self._plan is None or self._plan[0] is not floor or not _serves(*self._plan[1:], position, body.clear_m):
             self._plan = floor, *_choose_exit(floor, body, position)
         _, paths, goal = self._plan
         return np.array([position, position]) if paths is None else paths.path(paths.nearest_point(position), goal)
 
 
-def _is_near(paths: GeodesicMap | None, position: Point, within_m: float) -> bool:
-    """Whether the paths still serve a robot, which may have been carried on. A vain search is not repeated."""
-    return paths is None or math.dist(position, paths.nearest_point(position)) < within_m
+def _serves(paths: GeodesicMap | None, goal: Point, position: Point, within_m: float) -> bool:
+    """Whether the result of :func:`_choose_exit` still holds for a robot, which may have been carried on."""
+    return math.dist(position, goal if paths is None else paths.nearest_point(position)) < within_m
 
 
 def _choose_exit(floor: SteeredFloor, body: SteeredBody, position: Point) -> tuple[GeodesicMap | None, Point]:
-    """The paths around a position as if there were no zones, and the nearest exit. Without an exit: None."""
+    """The paths around a position as if there were no zones, and the nearest exit; or None and the position."""
     x, y = position
     window = shapely.box(x - SOUGHT_M, y - SOUGHT_M, x + SOUGHT_M, y + SOUGHT_M)
     try:

@@ -14,7 +14,7 @@ from launcher.describe.scenario_file.ground import Ground, named, start_ground
 from launcher.describe.scenario_file.scenario import Scenario, ScenarioFault
 from launcher.wording import counted
 from planning.arrays import Floats
-from planning.world.zones import shape_of
+from planning.world.zones import shape_of, zone_at
 from protocol.messages import Point
 
 if TYPE_CHECKING:
@@ -51,6 +51,12 @@ def checked_starts(scenario: Scenario, ground: Ground, truth: Ground | None) -> 
     base = scenario.base.position
     clear_m = scenario.clear_radius_m
     ground.check_outside_lifts("base.position", base)
+    if scenario.robot_count and (zone := zone_at(scenario.laid_zones, base)) is not None:
+        raise ScenarioFault(
+            f"{ground.file}: base.position {ground.text_of(base)} is in the keep-out zone '{zone.name}', and the "
+            "robots' paths begin there; move it"
+        )
+
     has_plan = scenario.map is not None
     drawn = ground if has_plan else truth or ground
     possible = ground.unwalled if explores(scenario, ground) else ground
@@ -171,7 +177,7 @@ def _candidates(ground: Ground, scenario: Scenario) -> Floats:
 
     # No keep-out zone is near a start, or lies between it and the base station.
     keep_out = shapely.union_all([shape_of(zone) for zone in scenario.laid_zones if zone.keeps_out])
-    if not keep_out.is_empty and not keep_out.intersects(shapely.Point(base)):
+    if not keep_out.is_empty:
         error_m = max(alike.robots.pose_bound_m for alike in scenario.by_robot.values())
         is_near = shapely.dwithin(keep_out, shapely.points(candidates), radius + error_m)
         is_behind = [keep_out.intersects(shapely.LineString([base, start])) for start in candidates]

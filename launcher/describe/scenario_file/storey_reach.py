@@ -122,7 +122,10 @@ class _StoreyReach:
     def bring_robots(self, storeys: Sequence[int]) -> list[str]:
         """List the remedies that bring robots to some storeys. Starting there helps only if a link gets there."""
         climbing_helps = not self._climbs and set(storeys).isdisjoint(self.without(self._climbed))
-        remedies = [_CLIMB] if climbing_helps else []
+        remedies = (
+            [] if self._roadmap.world.zones.keep_out.is_empty else ["check that no keep-out zone bars the stairs"]
+        )
+        remedies += [_CLIMB] if climbing_helps else []
         if not self.unlinked(storeys, self._links, self._carried):
             remedies.append("let robots start there")
         elif self._by_radio and not self.unlinked(storeys, self._by_radio, self._carried):

@@ -20,6 +20,7 @@ from launcher.wording import text_of
 from planning.environment import Environment
 from planning.environment.named_rooms import room_at
 from planning.trees.deployment import NO_CHAIN
+from planning.world.world import World
 from planning.world.zones import Zones, shape_of, zone_at
 from protocol.messages import Point
 
@@ -31,14 +32,27 @@ MOST_NAMED: Final = 6
 
 
 def check_zones(file: Path, scenario: Scenario, mission: Mission, roadmap: Roadmap) -> tuple[str, ...]:
-    """Return a warning for each start or goal of a person that the keep-out zones hide from every chain.
+    """Warn of each zone that covers no floor, and of each start or goal of a person that zones hide from the robots.
 
     Raises:
         ScenarioFault: the base station or a robot starts in a keep-out zone, at its border, or behind one.
     """
+    warnings = [
+        f"the zone '{name}' covers no floor of the map, so it holds only where robots find or open further floor"
+        for (name, _), area_m2 in _measure_floor_m2(roadmap.world).items()
+        if area_m2 == 0.0
+    ]
     if roadmap.world.zones.keep_out.is_empty:
-        return ()
+        return tuple(warnings)
 
+    _check_starts(file, scenario, mission, roadmap)
+    for table, person in scenario.person_tables.items():
+        places = {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
+        warnings += [_warn_of_hidden(roadmap, key, place) for key, place in places.items() if roadmap.is_barred(place)]
+    return tuple(filter(None, warnings))
+
+
+def _check_starts(file: Path, scenario: Scenario, mission: Mission, roadmap: Roadmap) -> None:
     building = roadmap.world.free.building
     base = mission.base_station.start
     if objection := object_to_start(mission, roadmap.world.free, base, mission.clear_radius_m):
@@ -52,12 +66,6 @@ def check_zones(file: Path, scenario: Scenario, mission: Mission, roadmap: Roadm
         if objection or roadmap.is_barred(start):
             objection = objection or "is cut off from base.position by a keep-out zone"
             raise ScenarioFault(f"{file}: {key} {text_of(start, building)} {objection}; move it")
-
-    places: dict[str, Point] = {}
-    for table, person in scenario.person_tables.items():
-        places |= {f"{table}.start": person.start} | named(f"{table}.goals", person.goals)
-    barred = {key: place for key, place in places.items() if mission.robots and roadmap.is_barred(place)}
-    return tuple(warning for key, place in barred.items() if (warning := _warn_of_hidden(roadmap, key, place)))
 
 
 def _warn_of_hidden(roadmap: Roadmap, key: str, place: Point) -> str:
@@ -91,20 +99,21 @@ def object_to_start(mission: Mission, floor: Environment, position: Point, clear
 
 def describe_zones(roadmap: Roadmap) -> list[str]:
     """One line for each zone, and one on the floor that the keep-out zones cut off. None without zones."""
-    world = roadmap.world
-    floor = world.possible.polygon
+    lines = []
+    for (name, speed_m_s), area_m2 in _measure_floor_m2(roadmap.world).items():
+        rule = "keep out of" if speed_m_s is None else f"drive at most {speed_m_s:g} m/s in"
+        lines.append(f"Robots {rule} '{name}' ({describe_area(area_m2)}).")
+    if not roadmap.world.zones.keep_out.is_empty:
+        lines.append(_describe_cut_off(roadmap))
+    return lines
 
+
+def _measure_floor_m2(world: World) -> dict[tuple[str, float | None], float]:
+    """The name and the speed limit of each zone → the area of the floor that it covers."""
     shapes: dict[tuple[str, float | None], list[BaseGeometry]] = {}
     for zone in world.zones.polygons:
         shapes.setdefault((zone.name, zone.speed_m_s), []).append(shape_of(zone))
-
-    lines = []
-    for (name, speed_m_s), parts in shapes.items():
-        rule = "keep out of" if speed_m_s is None else f"drive at most {speed_m_s:g} m/s in"
-        lines.append(f"Robots {rule} '{name}' ({describe_area(shapely.union_all(parts).intersection(floor).area)}).")
-    if roadmap.team.robots and not world.zones.keep_out.is_empty:
-        lines.append(_describe_cut_off(roadmap))
-    return lines
+    return {key: shapely.union_all(parts).intersection(world.possible.polygon).area for key, parts in shapes.items()}
 
 
 def _describe_cut_off(roadmap: Roadmap) -> str:

@@ -15,6 +15,7 @@ from launcher.describe.scenario_file.shape_keys import list_corners
 from launcher.describe.scenario_file.zone_tables import ZoneTable
 from launcher.wording import text_of_bounds
 from planning.environment.named_rooms import Room, plain_name
+from planning.world.start_floor import has_plan
 from planning.world.zone import Ring, Zone
 
 if TYPE_CHECKING:
@@ -23,6 +24,9 @@ if TYPE_CHECKING:
 MOST_CORNERS: Final = 4000
 """Greatest number of corners of all zones together. Paths bend at them, as at the corners of walls."""
 
+BESIDE_FLOOR_M: Final = 2.0
+"""A zone has to come this near to the floor. It may lie behind a door that the map shows shut."""
+
 LISTED_ROOMS: Final = 8
 
 
@@ -30,7 +34,7 @@ def lay_zones(file: Path, tables: Sequence[ZoneTable], floor: Environment) -> tu
     """The polygons of checked tables; metres, map frame. ``file`` is the scenario.
 
     Raises:
-        ScenarioFault: a table names a room or a storey that the map lacks, or covers no floor.
+        ScenarioFault: a table names a room or a storey that the map lacks, or is far from the floor.
         ValueError: a mask cannot be read.
     """
     zones = []
@@ -88,6 +92,8 @@ def _unite_rooms(key: str, table: ZoneTable, floor: Environment) -> BaseGeometry
         remedy = f"did you mean '{near[0]}'"
     elif names:
         remedy = f"its rooms are {', '.join(names[:LISTED_ROOMS])}{', ...' if len(names) > LISTED_ROOMS else ''}"
+    elif not has_plan(floor):
+        remedy = "a team without a map knows no rooms, so give box = [x0, y0, x1, y1]"
     else:
         remedy = "name its rooms in the editor of `sightline new`, or give box = [x0, y0, x1, y1]"
     where = f"the storey '{table.storey}'" if table.storey else "the map"
@@ -102,7 +108,7 @@ def _read_mask(key: str, path: Path, table: ZoneTable, floor: Environment) -> Ba
 
     drawn = _drawn_storey(table.storey, floor)
     shape = read_keep_out_mask(path, drawn.unwalled or drawn)
-    if shape.is_empty:
+    if not shape.dwithin((drawn.unwalled or drawn).polygon, BESIDE_FLOOR_M):
         raise ScenarioFault(
             f"{key}.mask has no occupied cell on the floor; paint the zone black, and check 'origin', 'resolution' "
             f"and 'negate' in {path.name}"
@@ -118,9 +124,9 @@ def _draw_polygon(key: str, table: ZoneTable, floor: Environment) -> BaseGeometr
         raise ScenarioFault(f'{key} lies on several storeys; write its corners as [x, y], and add storey = "NAME"')
 
     shape = _move_onto(table.storey if is_moved else "", shapely.Polygon(corners), floor)
-    if not shapely.intersection(shape, (floor.unwalled or floor).polygon).area > 0.0:
+    if not shape.dwithin((floor.unwalled or floor).polygon, BESIDE_FLOOR_M):
         bounds = text_of_bounds(*_drawn_storey(table.storey or storey, floor).bounds)
-        raise ScenarioFault(f"{key} lies inside a wall or off the map ({bounds}); give metres in the frame of the map")
+        raise ScenarioFault(f"{key} lies off the map ({bounds}); give metres in the frame of the map")
     return shape
 
 

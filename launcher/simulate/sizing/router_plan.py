@@ -191,7 +191,7 @@ class RouterPlanner:
         base = scenario.base.position
         persons = scenario.persons.values()
         clear_m = max(scenario.clear_radius_m, *(one.radius_m for one in persons))
-        sites = find_router_sites(world.drivable or world.free, clear_m, roadmap.team.envelope.margin_m)
+        sites = find_router_sites(world.passable or world.free, clear_m, roadmap.team.envelope.margin_m)
         starts = [base, *scenario.robots.starts, *(one.start for one in persons)]
         fits = roadmap.links.sight.contains(sites) & (cdist(sites, starts).min(axis=1) > OFF_STARTS_M)
         return np.vstack([base, sites[fits]])

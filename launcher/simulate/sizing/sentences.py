@@ -39,6 +39,8 @@ _INSTEAD: Final = {
 }
 """The remedies for a missed aim."""
 
+_WIDEN_REACH: Final = "Check the doors on the map and any keep-out zones, or take smaller robots."
+
 
 def percent(share: float) -> str:
     """Write a share as a whole percentage.
@@ -115,7 +117,7 @@ def _describe_storeys(storeys: Sequence[StoreyFacts], naming: Naming) -> Iterato
     if short := [one for one in storeys if one.toured and one.reached < WORTH_SAYING]:
         parts = ", and ".join(f"{percent(one.reached)} of {one.name}" for one in short)
         yield (
-            f"Chains reach {parts}, however many the robots are. Check the doors on the map, or take smaller robots. "
+            f"Chains reach {parts}, however many the robots are. {_WIDEN_REACH} "
             "Sight passes from storey to storey only along straight stairs, and radio also passes floors."
         )
 
@@ -126,7 +128,7 @@ def _limits(rough: RoughAnswer, storeys: Sequence[StoreyFacts], naming: Naming) 
     elif rough.reached[-1] < WORTH_SAYING:
         yield (
             f"No chain of these robots reaches the last {percent(1.0 - rough.reached[-1])} of the floor, however many "
-            "they are. Check the doors on the map, or take smaller robots."
+            f"they are. {_WIDEN_REACH}"
         )
     if rough.walkable < WORTH_SAYING:
         yield (

@@ -61,7 +61,7 @@ def test_zones_are_shown_and_saved_as_they_were(tmp_path):
 
     slow, lab = editor.shown.draft.scenario.zones
     assert (slow.label, slow.keeps_out, slow.middle) == ("zone 2: 0.5 m/s", False, (7.0, 1.5))
-    assert lab.label == "lab: no robots" and lab.shape.equals(WEST)
+    assert lab.label == "Lab: no robots" and lab.shape.equals(WEST)
     assert (tmp_path / "site" / "hall.toml").read_text().endswith(zones)
 
 

@@ -15,9 +15,11 @@ from planning.environment import Environment
 from planning.footprint import enclosing_radius_m, rectangle
 from planning.world.world import World
 from planning.world.zone import Zone
+from planning.world.zones import Zones
 from tests.agents.mapping.mapped_team import WHEELS, MappedTeam, walks
 from tests.further import further
 from tests.missions import make_mission
+from tests.small_building import HOUSE, house_floor
 
 _WALLS = (0, 2.4, 2, 2.6), (3.2, 2.4, 8.5, 2.6), (9.7, 2.4, 12, 2.6), (5.9, 2.5, 6.1, 7)
 _FREE = shapely.box(0, 0, 12, 7).difference(shapely.union_all([shapely.box(*wall) for wall in _WALLS]))
@@ -131,6 +133,17 @@ def test_no_order_leads_into_a_zone_or_removes_it():
     assert not inside.accepted and "(3.6, 3.0) m is in the keep-out zone 'Lab'" in inside.reason
     behind = team.order("meet", None, place=(9.0, 3.0))
     assert not behind.accepted and "a keep-out zone cuts the robots off" in behind.reason
+
+
+def test_a_speed_zone_delays_only_the_paths_on_its_own_storey():
+    floor = house_floor()
+    up = np.array([floor.space.position(5.0, 2.0), (8.0, 2.0), HOUSE.place((8.0, 2.0), 2), HOUSE.place((8.0, 6.0), 2)])
+
+    def delay_s(storey):
+        (west, _), (east, _) = (floor.space.position(x, 0.5, storey) for x in (5.5, 6.5))
+        return Zones((zone(shapely.box(west, 0, east, 4), 0.25),), 0.0, floor.building).measure_delay_s(up, 1.0)
+
+    assert delay_s("ground") == pytest.approx(1.0 / 0.25 - 1.0) and delay_s("first") == 0.0
 
 
 @pytest.mark.long

@@ -57,7 +57,7 @@ def test_rooms_boxes_and_outlines_become_named_polygons(tmp_path):
         ('rom = "Library"', r"unknown key 'rom' in \[zones\[0\]\]; did you mean 'room'"),
         ("box = [1, 1, 2]", r"zones\[0\].box is not four numbers"),
         ("box = [1, 1, 1e9, 2]", r"zones\[0\].box is far off any map"),
-        ("box = [100, 100, 120, 120]", r"zones\[0\] lies inside a wall or off the map"),
+        ("box = [100, 100, 120, 120]", r"zones\[0\] lies off the map"),
         ("outline = [[1, 1], [3, 3], [3, 1], [1, 3]]", "crosses or touches itself"),
         ('room = "Lobby"\nspeed_m_s = 0', r"zones\[0\].speed_m_s .* 0.1"),
         ('room = "Lobby"\nstorey = "first"', "the map is one floor"),
@@ -115,7 +115,7 @@ def test_check_says_what_the_zones_cut_off(tmp_path, box, words):
 
 
 @pytest.mark.parametrize(("keys", "black", "grey"), [("", 0, 128), ("mode: scale", 0, 128), ("mode: raw", 100, 50)])
-def test_a_mask_gives_its_occupied_cells_on_the_floor(tmp_path, keys, black, grey):
+def test_a_mask_gives_its_painted_cells_and_not_the_maps_walls(tmp_path, keys, black, grey):
     """The mask is painted on a copy of the map. A grey area is only costly to Nav2."""
     columns, rows = np.meshgrid(np.arange(400), np.arange(240))
     centres = np.stack([-2.0 + 0.1 * (columns + 0.5), 23.0 - 0.1 * (rows + 0.5)], axis=-1)
@@ -126,6 +126,7 @@ def test_a_mask_gives_its_occupied_cells_on_the_floor(tmp_path, keys, black, gre
     image = np.full(rows.shape, 0 if black else 255, np.uint8)
     image[shapely.contains_xy(shapely.box(26, 2, 34, 5), centres[..., 0], centres[..., 1])] = grey
     image[is_painted | ~shapely.contains_xy(floor, centres[..., 0], centres[..., 1])] = black
+    image[50, 50] = black  # a speck
     Image.fromarray(image).save(tmp_path / "mask.pgm")
     (tmp_path / "mask.yaml").write_text(f"image: mask.pgm\nresolution: 0.1\norigin: [-2, -1, 0]\n{keys}")
 
@@ -133,7 +134,14 @@ def test_a_mask_gives_its_occupied_cells_on_the_floor(tmp_path, keys, black, gre
     assert shape.covers(
         shapely.union_all(shapely.box(*(centres[is_painted] - 0.049).T, *(centres[is_painted] + 0.049).T))
     )
-    assert ring.buffer(0.25).covers(shape)
+    assert ring.buffer(0.25).covers(shape.intersection(floor))
+    assert shapely.contains_xy(shape, 22.0, 11.0), "the core of the building may be a room that the map lacks"
+
+
+def test_a_zone_behind_the_walls_gets_a_warning_and_a_team_without_robots_ignores_zones(tmp_path):
+    warnings = checked(write(tmp_path, "box = [20, 9, 25, 13]")).warnings
+    assert any("the zone 'zone 1' covers no floor" in text for text in warnings)
+    assert not describe_zones(checked(write(tmp_path, 'room = "North corridor"', more="")).casting.roadmap)
 
 
 def storeys_with(folder, *zones):
