@@ -210,3 +210,9 @@ def test_a_team_with_enough_carried_routers_gets_no_warning_and_its_report_count
     assert "counts on carried routers" in told and "Warning:" not in told
     assert "Simulating 1 mission of 1 s ...\n" in told
     assert "The task of 1 robot and 5 routers" in Path("walk.html").read_text()
+
+
+def test_routers_are_placed_in_keep_out_zones_and_behind_them():
+    without = run("place team.toml --robots 0").split("scenario:\n")[1]
+    Path("team.toml").write_text(f"{SCENARIO}[[zones]]\nbox = [12, 0, 18, 6]\n")
+    assert run("place team.toml --robots 0").split("scenario:\n")[1] == without
