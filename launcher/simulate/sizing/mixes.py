@@ -45,5 +45,6 @@ def describe_mixes(mixes: Sequence[TeamMix], robots: int, aim: float, whole: str
         for mix in mixes
         if mix.routers and mix.robots < robots
     ]
-    text = f"With routers placed beforehand, not simulated: {', or '.join(teams)}, are expected to cover {share}."
+    listed = ", or ".join(teams) + ("," if len(teams) > 1 else "")
+    text = f"With routers placed beforehand, not simulated: {listed} are expected to cover {share}."
     return f"{text} Routers do not locate {naming.the}. `sightline place` says where they go." if teams else ""

@@ -267,7 +267,7 @@ def test_two_pictures_become_a_building_by_clicks(page: Page, tmp_path: Path) ->
         page.click("#save")
         shows("#saved", "lower.toml, lower._img")
         page.click("#size-team")
-        shows("#remarks", "each storey has its own")
+        shows("#remarks", "Each storey needs a robot of its own")
         assert page.locator("img").count() == 0
     ready = prepare(tmp_path / "lower.toml", lambda _: None)
     building = ready.environment.building
